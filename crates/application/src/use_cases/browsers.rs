@@ -1,13 +1,13 @@
-//! The browsers, such as a phone's, that show this node: their sessions, and the ways by which they reach it.
+//! The browsers, such as a phone's, through which the user operates this node: their sessions, and how they reach it.
 //!
-//! A browser is only a screen of the node, and holds no key of the person (ADR 0067). The `web` crate serves its HTTP
+//! A browser is only a screen of the node, and has no key of the user (ADR 0067). The `web` crate serves its HTTP
 //! requests, and asks this module through `Client` who may do what. A browser signs in with a code (`offers`,
 //! `sign_in`) and then has a session (`sessions`). A request that it repeats is carried out once (`repeats`), and it
 //! gets notifications while its page is closed (`push`, `queue`). `requests` answers the user's front ends.
 //!
-//! This file opens and closes the two ways in. The *port* is open while the configuration names it, a browser is signed
-//! in, or a code is unused. Browsers and codes that work from anywhere use the *tunnel* through a relay instead
-//! (ADR 0086). Must never keep a cookie or a token on the disk, only their hashes.
+//! This file opens and closes the two ways by which browsers connect. The TCP *port* is open while the configuration
+//! names it, a browser is signed in, or a sign-in code is unused. Browsers and codes that work from anywhere use the
+//! *tunnel* through a relay instead (ADR 0086). Must never keep a cookie or a token on the disk, only their hashes.
 
 mod mailboxes;
 mod offers;
@@ -57,7 +57,7 @@ pub use sign_in::SignInStep;
 pub struct BrowserServices {
     /// Stores the sessions.
     pub store: Arc<dyn BrowserStore>,
-    /// The port; `None` without a node.
+    /// Opens the TCP port and the tunnel; `None` without a running node.
     pub listener: Option<Arc<dyn WebListener>>,
     /// Sends notifications; `None` without a node.
     pub push: Option<Arc<dyn PushService>>,
@@ -67,13 +67,15 @@ pub struct BrowserServices {
 pub(crate) struct Browsers {
     services: BrowserServices,
     clock: Arc<dyn Clock>,
-    /// Set once the node serves browsers. A node that ends with its command never does.
+    /// Set once the node serves browsers. A node that runs only for the length of one command never does.
     is_serving: OnceLock<()>,
     /// Read from the store at the first use.
     state: Mutex<Option<State>>,
-    /// Held from the recording of a browser's change to a mailbox until that change is made. Taken before `state`.
+    /// Held from the recording of a browser's change to a topic's mailbox relays until that change is committed.
+    ///
+    /// Signing out takes it too, so that no change is made after a sign-out. It must be taken before `state`.
     changing_mailbox: Mutex<()>,
-    /// Signals each change of the records or the offers.
+    /// Signals each change of the browsers' records or of the sign-in codes.
     changes: watch::Sender<()>,
 }
 
@@ -81,7 +83,9 @@ pub(crate) struct Browsers {
 struct State {
     records: Vec<BrowserRecord>,
     sessions: HashMap<BrowserId, Arc<Session>>,
+    /// The push notifications that wait for each browser.
     queues: HashMap<BrowserId, PushQueue>,
+    /// The sign-in codes.
     offers: Offers,
 }
 
@@ -100,7 +104,8 @@ impl Browsers {
     /// Begins to serve browsers, and opens the port if any needs it.
     ///
     /// # Errors
-    /// Those of [`WebListener::listen`] if the port is configured. Otherwise the node goes on without it.
+    /// Those of [`WebListener::listen`] if the configuration names the port. Otherwise a failure is only logged, and
+    /// the node goes on without the port.
     pub(crate) async fn serve(&self) -> Result<(), Failure> {
         self.is_serving.get_or_init(|| ());
         let opened = async {
@@ -124,6 +129,9 @@ impl Browsers {
         tokio::join!(self.end_offers(), self.send_notices(subscribe));
     }
 
+    /// Removes expired sign-in codes, and then closes the port or the tunnel if nothing else needs it.
+    ///
+    /// It also wakes when the time ends for which the tunnel stays open for a signed-out browser.
     async fn end_offers(&self) {
         let mut changes = self.changes.subscribe();
         let mut adjusted_at = self.clock.now().unix;
@@ -151,10 +159,10 @@ impl Browsers {
         }
     }
 
-    /// The port for `doctor`; `None` if nobody needs it.
+    /// Checks the port for `doctor`. Returns `None` if nobody needs it.
     ///
     /// # Errors
-    /// Why it cannot be opened, or could not be with these settings.
+    /// Fails if the port cannot be opened, or if it is closed and the settings would keep it from opening.
     pub(crate) async fn observe(&self) -> Result<Option<WebObservation>, Failure> {
         let Ok(listener) = self.listener() else {
             return Ok(None);
@@ -163,7 +171,7 @@ impl Browsers {
         listener.observe().await
     }
 
-    /// Opens the port as far as the browsers and codes need it, or closes it.
+    /// Opens the port to this machine or to the network, whichever the browsers and codes need, or closes it.
     async fn adjust_port(&self, state: &State) -> Result<(), Failure> {
         let Ok(listener) = self.listener() else {
             return Ok(());
@@ -174,6 +182,7 @@ impl Browsers {
         let needed = of_browsers().chain(state.offers.reaches());
         match needed.chain(configured).filter(is_of_port).max() {
             Some(reach) => {
+                // A signed-in browser relies on the port's number, so another may be chosen only if there is none.
                 let may_move = !of_browsers().any(|reach| is_of_port(&reach));
                 listener.listen(reach, may_move).await?
             }
@@ -192,11 +201,12 @@ impl Browsers {
             .map(|record| record.reach)
             .chain(state.offers.reaches())
             .any(|reach| reach == WebReach::Anywhere);
+        // A signed-out browser must still be able to connect for a while, to learn that it should erase its cache.
         let is_awaited = state.records.iter().any(|it| it.awaits_removal(now));
         listener.set_tunnel(is_needed || is_awaited).await
     }
 
-    /// Closes the port or the tunnel as far as nobody needs them after a session or a code has ended.
+    /// Closes or restricts the port and the tunnel after a session or a code has ended, as far as nobody needs them.
     ///
     /// A failure is only logged, because the session or code has ended either way.
     async fn narrow_port(&self, state: &State) {
@@ -209,6 +219,7 @@ impl Browsers {
         Ok(listener.ok_or(BrowserProblem::NoLastingNode)?)
     }
 
+    /// Locks the state, and loads the records at the first call.
     async fn state(&self) -> Result<MappedMutexGuard<'_, State>, Failure> {
         let mut state = self.state.lock().await;
         if state.is_none() {
@@ -218,7 +229,9 @@ impl Browsers {
         Ok(MutexGuard::map(state, Option::get_or_insert_default))
     }
 
-    /// Changes the records, on the disk first, and drops those that nothing needs.
+    /// Applies `change` to the records, and drops those that are no longer needed.
+    ///
+    /// The result is saved to the disk first, so a failure leaves the records in memory unchanged.
     async fn update<T>(
         &self,
         state: &mut State,
@@ -236,7 +249,7 @@ impl Browsers {
         Ok(result)
     }
 
-    /// Changes the record of one browser.
+    /// Changes the record of one browser. Fails if it is signed out.
     async fn update_record(
         &self,
         browser: &BrowserId,

@@ -1,9 +1,10 @@
-//! Lets the posts of a private topic wait at Nostr relays for members who are offline (ADR 0093).
+//! The *mailbox*, which lets the posts of a private topic wait at Nostr relays for members who are offline (ADR 0093).
 //!
-//! **A node contacts only the relays that its user has chosen or accepted, and reads them before it writes.**
+//! **A node contacts only the relays that its user has chosen or accepted, and reads what a relay holds before it
+//! writes there.**
 //!
-//! Each device keeps its recent events at the relays in 16 *parcels*: Nostr events that it overwrites, sealed for the
-//! devices of the topic. `docs/reference/mailbox.md` has the format and the rules.
+//! Each device keeps its recent events at the relays in 16 *parcels*: Nostr events that it overwrites, and that are
+//! encrypted (*sealed*) for the member devices of the topic. `docs/reference/mailbox.md` has the format and the rules.
 //!
 //! 1. The user adds relays to a topic (`requests`). A new relay must first pass a `trial`. The choice is stored in
 //!    `mailbox_record`, and proposed to the other members, whose users accept or decline it.
@@ -11,9 +12,10 @@
 //!    `driver`. A direct message (a *talk*) inherits the relays of the private topics that its two people share.
 //! 3. The `driver` connects to the relays, and carries out what the state machine `protocol::mailbox` decides.
 //! 4. Fetched parcels are opened (`parcels`), and their membership statements and events are stored (`jobs`).
-//! 5. This device's own events are loaded (`jobs`), sealed (`parcels`) and sent. Posts are held back while a lost
-//!    device may be able to read them, which `recovery` decides.
-//! 6. A new direct message is opened through the mailbox, so that its people need not be online together (`opening`).
+//! 5. This device's own events are loaded (`jobs`), sealed (`parcels`) and sent. Posts are held back while a lost or
+//!    stolen device may still be able to decrypt them, which `recovery` decides.
+//! 6. The request for a new direct message and its answer travel through the mailbox too, so that the two people need
+//!    not be online together (`opening`).
 //! 7. Front ends see the state of each relay (`views`), and whether messages may have been missed (`warnings`).
 
 mod driver;
@@ -53,7 +55,7 @@ use jobs::Jobs;
 
 pub use parcels::open_parcel;
 
-/// Requests that may wait for the driver.
+/// The capacity of the channel that carries requests to the driver.
 const REQUESTS_CAPACITY: usize = 64;
 
 /// The longest time that a stopping node waits for its parcels to be sent.
@@ -74,10 +76,11 @@ pub(crate) struct Mailboxes {
     engine: Engine,
     ports: Ports,
     services: MailboxServices,
+    /// Says in which topics posts must be held back because of a lost device.
     holds: Arc<MailboxHolds>,
     talks: Talks,
     requests: mpsc::Sender<Request>,
-    /// Held while the relays of all topics are worked out and sent, so that the driver gets the latest result last.
+    /// Held throughout `review`, so that an older result cannot reach the driver after a newer one.
     reviewing: Arc<Mutex<()>>,
 }
 
@@ -133,8 +136,8 @@ impl Mailboxes {
 
     /// Lists the user's first messages in a direct message that already wait in a mailbox which the other person reads.
     ///
-    /// Until a direct message opens, its messages travel inside a request in a topic that both people share. A message
-    /// of which the request carries only a part is not listed.
+    /// Until the other person has joined a direct message, its messages travel inside the request for it, which is sent
+    /// in a topic that both people share. A message that was cut short to fit into the request is not listed.
     pub(crate) async fn list_deposited_messages(&self, talk: TopicId) -> Vec<Message> {
         let Some(sent) = self.talks.get_sent_messages(talk).await else {
             return Vec::new();
@@ -149,19 +152,22 @@ impl Mailboxes {
         Vec::new()
     }
 
-    /// Waits until a topic has read its relays and sent what it can, for at most `patience`. `None` means every topic.
+    /// Waits until a topic has read its relays and sent what it can, for at most `patience`.
+    ///
+    /// If `topic` is `None`, it waits for every topic.
     pub(crate) async fn flush(&self, topic: Option<TopicId>, patience: Duration) {
         let settle = async |topic| {
             let (reply, settled) = oneshot::channel();
             self.review_or_warn().await;
             self.send(Request::Flush(topic, reply)).await;
-            // It fails only while the node stops.
+            // The reply is dropped only while the node stops.
             let _ = settled.await;
         };
         let flushing = async {
             settle(topic).await;
-            // Opening a direct message changes other topics too: it starts to use its own mailbox, and the answer to
-            // its request goes through a shared topic's. So wait for all topics.
+            // If a direct message has just advanced, more than one topic has something to send: the direct message
+            // starts to use its own mailbox, and the answer to its request goes through the mailbox of a shared topic.
+            // So wait for all topics.
             if Box::pin(self.open_talks()).await.has_changed {
                 settle(None).await;
             }
@@ -176,6 +182,7 @@ impl Mailboxes {
         self.send(Request::TryAgain).await;
     }
 
+    /// Runs `review` whenever a topic is joined or left, or its membership changes.
     async fn follow(self, changed: Arc<Notify>) {
         loop {
             changed.notified().await;
@@ -196,8 +203,8 @@ impl Mailboxes {
         if book.record(CHOICES).await?.is_none() {
             return Ok(());
         }
-        // Wait until all topics have started. The log of any of them may show that a device is lost, and a direct
-        // message must not seal a parcel for that device before this is known.
+        // Wait until all topics have started. The membership log of any of them may show that a device is lost, and no
+        // other topic, such as a direct message, may encrypt a parcel for that device before this is known.
         self.engine.all_topics().await;
         let record = Box::pin(self.pass_on_to_talks()).await?;
         let mut choices = Vec::new();
@@ -222,6 +229,8 @@ impl Mailboxes {
         let record = book.record(CHOICES).await?.unwrap_or_default();
         let talks = all_talks(self.ports.store.as_ref()).await?;
         let me = self.ports.identity.author();
+        // Pairs of a direct message and a topic from which it inherits: a running private topic with relays, of which
+        // both this device and the other person are members.
         let mut heirs = Vec::new();
         for from in record
             .all()
@@ -250,7 +259,11 @@ impl Mailboxes {
         Ok(book.update_record(CHOICES, inherit).await?)
     }
 
-    /// Decides for each relay of a topic whether this device uses it, announces its leave there, or clears its parcels.
+    /// Decides what this device does at each relay of a topic.
+    ///
+    /// While the topic runs, the device reads and writes there (`Use`). After the user has left the topic, it deposits
+    /// the news of that once (`Leave`). It erases its parcels (`Clear`) at a relay that the user has dropped, and at
+    /// all relays if the topic has ended here for another reason, such as a removal.
     async fn assign_roles(
         &self,
         choice: &TopicChoice,
@@ -261,7 +274,8 @@ impl Mailboxes {
             self.engine.topic(&id).map(|_| Role::Use)
         } else {
             match self.engine.stopped(id).await? {
-                // The user has moved to the topic that replaces this one, and may move back. Leave the parcels alone.
+                // The user has moved to the topic that replaces this one after a theft, and may move back. Leave the
+                // parcels alone.
                 Some(Stopped::Moved) => None,
                 _ if !choice.has_relays() => {
                     book.update_record(CHOICES, |choices| choices.forget(id))
@@ -272,6 +286,8 @@ impl Mailboxes {
                 Some(Stopped::Out) | None => Some(Role::Clear),
             }
         };
+        // `left` has the relays that kept this device's posts when the user left. Erase those too once the topic is to
+        // be cleared.
         let left = choice.left().iter().filter(|_| role == Some(Role::Clear));
         let clearing = choice
             .clearing()
@@ -291,6 +307,7 @@ impl Mailboxes {
     }
 }
 
+/// Whether an event may change which relays a topic uses.
 fn triggers_review(_: &TopicName, event: &TopicEvent) -> bool {
     matches!(
         event,

@@ -1,12 +1,13 @@
 //! The stored choice of Nostr relays for each topic's mailbox, and the relays that members propose.
 //!
-//! `mailbox` reads and changes this record. It is a module of its own because `recovery` and `browsers` need it too. A
-//! direct message (a *talk*) inherits the relays of the private topics that its two people share. A *parcel* is a
-//! sealed event that this device has left at a relay.
+//! A mailbox is the set of relays at which a private topic's posts wait for members who are offline. A *parcel* is an
+//! encrypted event that this device has left at such a relay. A direct message (a *talk*) inherits the relays of the
+//! private topics that its two people share. `mailbox` reads and changes this record. It is a module of its own because
+//! `recovery` and `browsers` need it too.
 //!
 //! Only the user of this device changes its lists. They are not synced between a person's devices, because a stolen
-//! device could then change them. Must never let a proposal take a relay away: a thief could otherwise lead members
-//! away from the relays that will carry his removal.
+//! device could then change them. Must never let a proposal take a relay away. Otherwise a thief could use a stolen
+//! device to lead the members away from the relays at which they would learn that this device was removed.
 
 mod changes;
 
@@ -29,11 +30,12 @@ use crate::{
 
 pub use changes::MailboxChanges;
 
-/// The user's choices.
+/// The record of the relays that the user has chosen for each topic.
 pub(crate) const CHOICES: RecordKey<Choices> = record_key("mailbox/choices");
 
-/// The latest successes and failures of each relay, for `status` without a node. It is only shown, so a damaged record
-/// may be dropped.
+/// The record of each relay's latest successes and failures, which is shown when no node is running.
+///
+/// Nothing depends on it, so a damaged record may be dropped.
 pub(crate) const OUTCOMES: RecordKey<BTreeMap<RelayUrl, Outcome>> =
     record_key("mailbox/outcomes").expendable();
 
@@ -56,7 +58,7 @@ pub(crate) struct TopicChoice {
     declined: BTreeSet<RelayUrl>,
     /// Whether the user has switched the mailbox off. A direct message then inherits no relays.
     is_off: bool,
-    /// The relays that are no longer used, and may still have parcels.
+    /// The relays that are no longer used, and from which this device has yet to erase its parcels.
     clearing: BTreeSet<RelayUrl>,
     /// The relays that still hold this device's posts from before it left the topic. They are cleared if the user
     /// erases the topic.
@@ -64,14 +66,14 @@ pub(crate) struct TopicChoice {
     left: BTreeSet<RelayUrl>,
 }
 
-/// The relays that a member proposes for a topic, read from an entry of that topic.
+/// The relays that a member proposes for a topic, read from an entry in that topic's key-value store.
 #[derive(Debug)]
 pub(crate) struct Proposal {
     pub(crate) by: AuthorId,
     pub(crate) relays: Vec<RelayUrl>,
 }
 
-/// Reads a topic's proposal, whoever wrote it.
+/// Reads a topic's proposal. It does not check that the author is still a member.
 pub(crate) async fn find_proposal(
     store: &dyn EventStore,
     topic: TopicId,
@@ -110,7 +112,7 @@ impl Choices {
     /// Adds relays that the user has chosen or accepted.
     ///
     /// # Errors
-    /// If they would exceed a limit; then nothing has changed.
+    /// Fails without changing anything if the topic or the node would have too many relays.
     pub(crate) fn add(
         &mut self,
         group: GroupId,
@@ -156,6 +158,8 @@ impl Choices {
             choice.declined.insert(relay.clone());
             choice.clearing.insert(relay);
         }
+        // Remove this topic as a source of the inherited relays. A relay whose last source it was is dropped, unless
+        // the user has also chosen it for that direct message.
         for talk in &mut self.topics {
             let orphans = talk.inherited.extract_if(.., |relay, sources| {
                 relays.contains(relay) && sources.remove(&id) && sources.is_empty()
@@ -197,7 +201,8 @@ impl Choices {
         }
     }
 
-    /// Copies the choices for an old topic to the topic that replaces it after a theft, unless that has its own.
+    /// Copies the choices for `old` to `new`, the topic that replaces it after a theft, unless `new` has choices
+    /// already.
     pub(crate) fn carry_over(&mut self, old: TopicId, new: GroupId) {
         if let Some(old) = self.get(old)
             && self.get(new.local_id()).is_none()
@@ -211,7 +216,9 @@ impl Choices {
         }
     }
 
-    /// Stops using a relay once it has the news that this device left the topic. The posts there are not cleared.
+    /// Stops using a relay after this device has deposited there that it has left the topic.
+    ///
+    /// The device's posts stay at the relay, so the relay is remembered in `left`.
     pub(crate) fn keep_after_leave(&mut self, topic: TopicId, relay: &RelayUrl) {
         for choice in self.topics.iter_mut().filter(|choice| choice.id() == topic) {
             if choice.relays().contains(relay) {
@@ -223,7 +230,9 @@ impl Choices {
         }
     }
 
-    /// Forgets a relay whose parcels were cleared. A topic that is no longer joined is forgotten with its last relay.
+    /// Forgets a relay from which this device has erased its parcels.
+    ///
+    /// A topic that is no longer joined is forgotten together with its last relay.
     pub(crate) fn forget_cleared(&mut self, topic: TopicId, relay: &RelayUrl, is_joined: bool) {
         self.topics.retain_mut(|choice| {
             if choice.id() != topic {
@@ -245,6 +254,7 @@ impl Choices {
             .retain(|choice| choice.id() != topic || choice.has_relays());
     }
 
+    /// Returns the choices for a topic, and adds empty ones if there are none.
     fn entry(&mut self, group: GroupId) -> &mut TopicChoice {
         let at = self.all().position(|choice| choice.group() == group);
         let at = at.unwrap_or_else(|| {
@@ -284,7 +294,7 @@ impl TopicChoice {
         &self.left
     }
 
-    /// Whether any relay may have its parcels.
+    /// Whether any relay may hold this device's parcels of the topic.
     pub(crate) fn has_relays(&self) -> bool {
         !(self.chosen.is_empty()
             && self.inherited.is_empty()
@@ -292,6 +302,7 @@ impl TopicChoice {
             && self.left.is_empty())
     }
 
+    /// Whether a direct message uses a relay only because it has inherited it.
     pub(crate) fn is_inherited(&self, relay: &RelayUrl) -> bool {
         self.inherited.contains_key(relay) && !self.chosen.contains(relay)
     }

@@ -1,8 +1,7 @@
-//! Turns a [`Notice`](crate::views::Notice) into a system notification: `words` writes its text, and `pace` limits how
-//! often one is shown.
+//! Turns a [`Notice`](crate::views::Notice), the data about a new post or request, into a system notification.
 //!
-//! The desktop app and the push notifications for browsers both use this, so that they say the same. Which posts cause
-//! a notice is decided in `unread`.
+//! `words` writes its text, and `pace` limits how often one is shown. The desktop app and the push notifications for
+//! browsers both use this, so that they say the same. `unread` decides which posts cause a notification.
 
 mod pace;
 mod words;

@@ -1,8 +1,8 @@
 //! Pins and unpins posts, and lists the pinned ones (ADR 0013).
 //!
 //! In a private topic, each pin is an entry in the topic's key-value store, which any member can write. In a public
-//! topic, the pins are on the page that its founder publishes. A pin must never contain the post's text, which would
-//! then outlive the post's deletion.
+//! topic, the pins are on the *page*, an event that the founder whose moderation the user follows has signed. A pin
+//! must never contain the post's text, which would then outlive the post's deletion.
 
 use std::cmp::Reverse;
 
@@ -51,6 +51,7 @@ impl Local {
 }
 
 impl Running {
+    /// Pins or unpins a post. Returns `None` if nothing had to change.
     pub(crate) async fn set_pin(
         &self,
         topic: &TopicRef,

@@ -1,8 +1,12 @@
-//! Decides what is new to the user: marks posts as read, picks those that cause a notification, and counts the unread.
+//! Decides what is new to the user: marks posts as read, picks those that cause a notification, and counts unread ones.
 //!
 //! Front ends call it for their badges, and `client::composed::alerts` for notifications. The *inbox* is the list of
 //! replies, reactions and mentions that concern the user. Nothing from a muted topic or a muted person may be counted
 //! or cause a notification.
+//!
+//! The posts that a screen shows for one topic may be stored in several (`Source`). A moderated public topic keeps the
+//! posts of approved people in a second one, its *circle topic*. A private topic that has replaced others after a theft
+//! also shows the posts of those *earlier* topics.
 
 pub(crate) mod inbox;
 
@@ -23,11 +27,14 @@ use crate::{
     views::{InboxItemView, NotificationView, NotifyLevel, UnreadView},
 };
 
-/// The newest items of the inbox among which new ones are counted.
+/// The number of the newest inbox items that are checked when unread mentions are counted.
 const COUNTED_ITEMS_MAX: u32 = 100;
 
 impl Local {
-    /// Marks a topic as read up to a post. In a moderated topic, that applies to both the plain and the circle topic.
+    /// Marks a topic as read up to a post. In a moderated topic, that applies to its circle topic too.
+    ///
+    /// A *late* post is one that arrived after the user had read past its position. It stays unread until it is among
+    /// `seen`, the posts that were on the screen. If `seen` is `None`, all late posts up to `up_to` are marked.
     pub(crate) async fn mark_read(
         &self,
         topic: &TopicRef,
@@ -37,15 +44,17 @@ impl Local {
         let stored = self.stored();
         let (_, source) = stored.resolve_source(topic, Scope::Plain).await?;
         let order = stored.find_order(&source, up_to).await?;
-        // Mark the topics that this one has replaced too. A post that arrived late normally stays unread until it is
-        // among `seen`, but no page lists those of an earlier topic, so mark them all.
+        // Mark the earlier topics too. No screen lists their late posts, so those would never be among `seen`, and all
+        // of them are marked.
         for earlier in &source.earlier {
             stored.store.mark_read(*earlier, order, None).await?;
         }
-        // A topic that was left does not run, but can still be read. It is marked in the store below.
+        // A topic that was left is not running, but the user can still read it. It skips this block, and is marked
+        // directly in the store below.
         if let Some(node) = self.running()
             && let Some(topic) = node.engine.topic(&source.topic)
         {
+            // List the late posts before they are marked, so that the other members can be told that they were read.
             let late = node.list_late_private_posts(&topic).await?;
             topic.mark_read(order, seen).await?;
             return node.share_read_marks(&topic, order, late).await;
@@ -76,6 +85,7 @@ impl Stored {
         let mut source = self.load_source(joined.id, &joined.name, scope).await?;
         source.select(topic);
         let mut posts = self.get_stored_posts(source.shown(), ids).await?;
+        // Flag the posts that a thief may have written in the name of the topic's owner.
         Box::pin(self.mark_doubtful(joined.id, &mut Vec::from_iter(&mut posts))).await?;
         posts.retain(|post| !source.hides(post.event.id()));
         posts.retain(|post| {
@@ -83,6 +93,8 @@ impl Stored {
             let is_shown = post.deleted_at.is_none() && !muted.contains(&author);
             author != own.pubkey && is_shown && (level == NotifyLevel::All || post.addresses(&own))
         });
+        // The first messages of a direct message arrive with its request, and later again as posts. Do not notify of
+        // those that the user has seen already.
         self.drop_seen_as_first_messages(joined.id, &mut posts)
             .await?;
         if posts.is_empty() {
@@ -98,6 +110,7 @@ impl Stored {
             .store
             .unread_among(source.shown(), ids, own.pubkey)
             .await?;
+        // Posts from before the user joined, and posts that are read already, are flagged as old.
         let history_end = joined.history_end(self.now());
         let views = posts.into_iter().map(|post| NotificationView {
             topic: joined.name.clone(),
@@ -112,7 +125,9 @@ impl Stored {
         Ok(views.collect())
     }
 
-    /// The inbox of these topics. An item is new until it is marked, or its post is read in the topic.
+    /// Lists the inbox items of these topics, with `is_new` set.
+    ///
+    /// An item is new until the user marks it as read in the inbox, or reads its post in the topic.
     pub(crate) async fn list_flagged_inbox(
         &self,
         topics: &[JoinedTopic],
@@ -121,6 +136,7 @@ impl Stored {
     ) -> Result<Vec<InboxItemView>, Failure> {
         let mut items = self.list_inbox(topics, sources, query).await?;
         self.preferences().await?.flag_new(&mut items).await?;
+        // Clear the flag of the items whose posts the user has read in the topic.
         for (topic, source) in sources {
             let is_open = |item: &&mut InboxItemView| item.topic_id == *topic && is_new_post(item);
             let open = Vec::from_iter(items.iter_mut().filter(is_open));
@@ -139,6 +155,10 @@ impl Stored {
         Ok(items)
     }
 
+    /// Counts what the badge shows, according to each topic's notification setting.
+    ///
+    /// That is all unread posts of some topics, only the new replies and mentions of others, and the pending requests
+    /// for direct messages and invites.
     pub(crate) async fn count_unread(&self, scope: Scope) -> Result<UnreadView, Failure> {
         let choices = self.preferences().await?.choices().await?;
         let mut posts = 0;
@@ -147,6 +167,7 @@ impl Stored {
         let sources = self.load_sources(&topics, scope).await?;
         let received = first_messages::list_received(self.store.as_ref()).await?;
         for topic in topics {
+            // The first messages of a direct message arrive with its request, before they exist as posts.
             if choices.notifying(&topic) == NotifyLevel::All {
                 posts += Box::pin(self.count_new_first_messages(&received, topic.id)).await?;
             }
@@ -175,6 +196,7 @@ impl Stored {
             .await?;
         let mentions = items.iter().filter(|item| is_new_post(item)).count() as u64;
         let mut requests = self.list_requests().await?;
+        // On screens, a request from an unapproved person in a moderated topic does not count.
         requests.retain(|request| scope == Scope::Plain || request.notifies());
         let requests = requests.len() as u64;
         Ok(UnreadView {
@@ -201,7 +223,7 @@ impl Stored {
         let me = self.profile.author;
         let has_history = !store.posts(source.shown(), page, me).await?.is_empty();
         let marks = store.read_marks().await?;
-        // A topic that replaces earlier ones is not new, because their marks say what was read.
+        // A topic that replaces earlier ones is not new, because the read marks of those topics still apply.
         Ok(
             has_history
                 && source.earlier.is_empty()
@@ -210,6 +232,7 @@ impl Stored {
     }
 }
 
+/// Whether an item is a new reply or mention. Reactions are not counted as unread.
 fn is_new_post(item: &InboxItemView) -> bool {
     item.is_new && item.reason != InboxReason::Reaction
 }

@@ -32,8 +32,9 @@ impl Browsers {
         .await
     }
 
-    /// Removes the values that the user has now changed from the records of all browsers, so that they are not
-    /// reverted.
+    /// Removes from all browsers' records the values that the user has just changed outside a browser.
+    ///
+    /// Reverting a browser's changes then leaves those values alone.
     pub(crate) async fn yield_to_mailbox_step(&self, step: &MailboxChanges) -> Result<(), Failure> {
         let is_concerned = |changes: &MailboxChanges| changes.topic() == step.topic();
         let mut state = self.state().await?;
@@ -58,7 +59,7 @@ impl Browsers {
         self.update(&mut state, forget).await
     }
 
-    /// The changes of a browser that can be reverted, also if it is no longer listed.
+    /// Lists the changes of a browser that can be reverted, even if the user has removed it from the list of browsers.
     pub(crate) async fn list_mailbox_changes(
         &self,
         browser: &BrowserId,

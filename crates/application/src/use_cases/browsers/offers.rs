@@ -16,7 +16,7 @@ const OFFER_MS: u64 = 10 * 60 * 1_000;
 /// The most unused codes at once.
 pub(super) const OFFERS_MAX: usize = 16;
 
-/// Wrong tries after which a short code ends. The link goes on working.
+/// The number of wrong tries after which a short code stops working. The link with the long code goes on working.
 pub(super) const WRONG_TRIES_MAX: u32 = 5;
 
 #[derive(Default)]
@@ -27,13 +27,16 @@ pub(super) struct Offers {
 
 pub(super) struct Offer {
     pub(super) id: u32,
+    /// The name that the user has chosen for the browser.
     pub(super) name: Option<String>,
+    /// From where the browser may connect.
     pub(super) reach: WebReach,
     /// Whether the user must confirm the browser that presents the code.
     pub(super) asks: bool,
     pub(super) ends_at: UnixMs,
     pub(super) stage: Stage,
-    /// The hash of the secret with which that browser collects the user's answer.
+    /// The hash of the *claim*, the secret with which the browser that has presented the code asks for the user's
+    /// answer.
     pub(super) claim_hash: Option<String>,
     long_hash: String,
     short_hash: String,
@@ -41,26 +44,30 @@ pub(super) struct Offer {
 }
 
 impl Offer {
-    /// Whether the offer is still valid. One that was made while the clock was ahead ends when the clock is set back.
+    /// Whether the offer is still valid.
+    ///
+    /// An offer that was made while the system clock was ahead ends when the clock is set back.
     fn lasts(&self, now: UnixMs) -> bool {
         let made_at = UnixMs(self.ends_at.0 - OFFER_MS);
         made_at.is_within(OFFER_MS, now)
     }
 
+    /// Whether the offer can still sign a browser in.
     fn is_open(&self) -> bool {
         matches!(self.stage, Stage::Open | Stage::Asking { .. })
     }
 }
 
+/// How far the sign-in with an offer has come.
 #[derive(Clone)]
 pub(super) enum Stage {
+    /// No browser has presented the code yet.
     Open,
-    Asking {
-        words: String,
-        agent: String,
-    },
-    /// The credentials stay until the offer ends, in case the browser misses the answer.
+    /// A browser has presented the code, and waits for the user to compare `words` and allow it.
+    Asking { words: String, agent: String },
+    /// The browser is signed in. The credentials stay until the offer ends, in case the browser misses the answer.
     SignedIn(BrowserId, Credentials),
+    /// The user has refused the browser, or cancelled the code.
     Refused,
 }
 
@@ -145,11 +152,12 @@ impl Offers {
         self.all.retain(|offer| offer.lasts(now));
     }
 
+    /// Returns when the next offer expires.
     pub(super) fn next_end(&self) -> Option<UnixMs> {
         self.all.iter().map(|offer| offer.ends_at).min()
     }
 
-    /// From where the browser may come, for each offer that may still sign one in.
+    /// Lists from where a browser may connect, for each offer that can still sign one in.
     pub(super) fn reaches(&self) -> impl Iterator<Item = WebReach> {
         let open = self.all.iter().filter(|offer| offer.is_open());
         open.map(|offer| offer.reach)

@@ -17,14 +17,14 @@ use crate::{
     views::{BrowserId, PushForm, PushOutcome, WebObservation, WebReach},
 };
 
-/// A signed-in browser. It holds nothing with which one could sign in.
+/// The stored record of a browser that is or was signed in. It holds no secret with which one could sign in.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BrowserRecord {
     /// Its id.
     pub id: BrowserId,
     /// The user's name for it, unique among the browsers.
     pub name: String,
-    /// What it calls itself.
+    /// The description that the browser gave of itself when it signed in.
     pub agent: String,
     /// From where it reaches the node.
     pub reach: WebReach,
@@ -41,15 +41,15 @@ pub struct BrowserRecord {
     pub tunnel_until: Option<UnixMs>,
     /// The invites that it made.
     pub invites: Vec<(TopicId, EventId)>,
-    /// Its changes to the mailboxes of topics, which the user can revert.
+    /// Its changes to the Nostr relays that topics use as a mailbox. The user can revert them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub mailboxes: Vec<MailboxChanges>,
-    /// Until when these changes can be reverted, once the user has removed it from the list.
+    /// Until when those changes can be reverted. It is set when the user removes the browser from the list.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub revertible_until: Option<UnixMs>,
     /// The posts that were signed for its latest requests, oldest first, so that a repeated request posts once.
     pub journal: Vec<JournalEntry>,
-    /// Where it gets notifications while its page is closed.
+    /// Its Web Push subscription, by which it gets notifications while its page is closed.
     pub push: Option<PushForm>,
     /// The result of the last push notification.
     #[serde(default)]
@@ -64,7 +64,7 @@ impl BrowserRecord {
 
     /// Whether the browser is still listed for the user.
     ///
-    /// Any other record exists only to keep the tunnel open, or its changes to mailboxes revertible.
+    /// A record that is not listed exists only to keep the tunnel open, or to keep its changes to mailboxes revertible.
     pub(super) fn is_known(&self) -> bool {
         let has_changes = !self.mailboxes.is_empty() && self.revertible_until.is_none();
         self.is_signed_in() || !self.invites.is_empty() || has_changes
@@ -74,6 +74,7 @@ impl BrowserRecord {
         !self.mailboxes.is_empty() && self.revertible_until.is_none_or(|end| now < end)
     }
 
+    /// Whether the browser is signed out, and the tunnel is still kept open so that it can learn of that.
     pub(super) fn awaits_removal(&self, now: UnixMs) -> bool {
         self.tunnel_until.is_some_and(|end| now < end)
     }
@@ -102,7 +103,7 @@ pub trait BrowserStore: Send + Sync {
     /// Replaces all records. When it returns `Ok`, they are on the disk.
     ///
     /// # Errors
-    /// [`Code::DiskFull`](crate::Code::DiskFull) and its kin; then the earlier ones stay.
+    /// [`Code::DiskFull`](crate::Code::DiskFull) and other storage errors. The earlier records then stay.
     async fn save(&self, records: &[BrowserRecord]) -> Result<(), Failure>;
 }
 
@@ -113,7 +114,7 @@ pub struct WebAddress {
     pub url: String,
     /// SHA-256 of the certificate, if it is self-signed.
     pub fingerprint: Option<String>,
-    /// Whether only this machine reaches it.
+    /// Whether the address can be reached only from this machine.
     pub is_local: bool,
     /// Other origins of the same port.
     pub others: Vec<String>,
@@ -123,10 +124,10 @@ pub struct WebAddress {
     pub relays: Vec<String>,
 }
 
-/// The TCP port and the tunnel for browsers. Each opens and closes by itself.
+/// The TCP port and the tunnel for browsers. They are opened and closed independently of each other.
 #[async_trait]
 pub trait WebListener: Send + Sync {
-    /// Whether the configuration names the port's address. It then stays open, and `reach` means nothing.
+    /// Whether the configuration names the port's address. The port then stays open, and `listen` ignores `reach`.
     fn is_configured(&self) -> bool;
 
     /// Whether a browser on the network gets a self-signed certificate.
@@ -135,7 +136,7 @@ pub trait WebListener: Send + Sync {
     /// The origin of the static host from which a phone loads the page when it uses the tunnel.
     ///
     /// # Errors
-    /// The setting that keeps codes from working anywhere.
+    /// Names the setting that rules out signing in through the tunnel.
     fn app_url(&self) -> Result<String, BrowserProblem>;
 
     /// Checks that the page on that host works with this node. It may take seconds.
@@ -170,10 +171,10 @@ pub trait WebListener: Send + Sync {
     /// The address for a browser with this reach; `None` while the port is closed.
     async fn address(&self, reach: WebReach) -> Option<WebAddress>;
 
-    /// Looks at the port, the certificate and the public address; `None` while the port is closed.
+    /// Checks the port, the certificate and the public address. Returns `None` while the port is closed.
     ///
     /// # Errors
-    /// While the port is closed: the setting that would keep it from opening.
+    /// Fails if the port is closed and a setting would keep it from opening.
     async fn observe(&self) -> Result<Option<WebObservation>, Failure>;
 }
 
@@ -214,8 +215,9 @@ pub trait PushService: Send + Sync {
     /// [`PushError::Refused`].
     fn check(&self, subscription: &PushForm) -> Result<(), PushError>;
 
-    /// Encrypts a message for the browser, and hands it to its push service. Of the replaceable messages
-    /// that wait there, the service keeps only the newest.
+    /// Encrypts a message for the browser, and hands it to its push service.
+    ///
+    /// Of the messages with `is_replaceable` that wait there, the service keeps only the newest.
     ///
     /// # Errors
     /// [`PushError`].

@@ -26,7 +26,7 @@ use crate::{
 /// Messages are padded to a multiple of this, so that their size tells the push service little.
 const PADDING_BYTES: usize = 512;
 
-/// A subscription to the node's alerts, once it is awaited.
+/// A future that subscribes to the node's alerts when it is awaited.
 pub(super) type PendingAlerts = BoxFuture<'static, Result<BoxStream<'static, Alert>, Failure>>;
 
 impl State {
@@ -39,6 +39,7 @@ impl State {
         Vec::from_iter(of.filter_map(|record| Some((record.id.clone(), record.push.clone()?))))
     }
 
+    /// Returns the earliest time at which any browser's notification is due.
     fn next_due(&self) -> Option<Instant> {
         let subscribed = self.records.iter().filter(|record| record.push.is_some());
         let due = |id: &BrowserId| self.queues.get(id)?.next_due(self.has_stream(id));
@@ -56,6 +57,7 @@ impl Browsers {
         Ok(self.push()?.public_key())
     }
 
+    /// Stores a browser's push subscription, or removes it with `None`.
     pub(crate) async fn set_push(
         &self,
         browser: &BrowserId,
@@ -77,7 +79,10 @@ impl Browsers {
         .await
     }
 
-    /// Records a page's periodic sign of life. `has_seen_all` says that it has received all of the node's events.
+    /// Records a page's periodic heartbeat.
+    ///
+    /// `has_seen_all` says that the page has received all of the node's events, so the waiting notifications are
+    /// dropped.
     pub(crate) async fn confirm(
         &self,
         browser: &BrowserId,
@@ -125,6 +130,7 @@ impl Browsers {
                 if let Err(failure) = self.follow_alerts(subscribe()).await {
                     tracing::warn!(why = %failure.in_one_line(), "failed to follow alerts for browsers");
                 }
+                // Do not retry at once. This starts again after all subscriptions have ended and a new one is made.
                 std::future::pending().await
             };
             tokio::select! {
@@ -134,6 +140,7 @@ impl Browsers {
         }
     }
 
+    /// Waits until some browser has a push subscription if `is_wanted` is true, and until none has if it is false.
     async fn until_subscribed(&self, is_wanted: bool) {
         let mut changes = self.changes.subscribe();
         loop {
@@ -148,15 +155,16 @@ impl Browsers {
         }
     }
 
+    /// Queues each alert for the subscribed browsers, and sends the notifications as they become due.
     async fn follow_alerts(&self, alerts: PendingAlerts) -> Result<(), Failure> {
         let mut alerts = alerts.await?;
         let mut unread = 0;
         loop {
-            // A page's confirmation can only postpone what is due, so it need not wake this loop.
+            // A page's heartbeat can only postpone a notification, so it need not wake this loop.
             let due = self.state().await?.next_due();
             tokio::select! {
-                // Take all alerts before sending: the unread count arrives after its notice, and the push message
-                // carries both.
+                // Drain the alerts before sending. The new unread count arrives after the alert about a post, and the
+                // push message carries both.
                 biased;
                 alert = alerts.next() => match alert {
                     Some(Alert::Notice(notice)) => {
@@ -190,6 +198,7 @@ impl Browsers {
         Ok(())
     }
 
+    /// Sends a browser's due notifications. If its push service is unavailable, the rest is queued for a retry.
     async fn send_due(
         &self,
         browser: &BrowserId,
@@ -218,7 +227,10 @@ impl Browsers {
         Ok(())
     }
 
-    /// Tells the browsers that show a notification that its message was deleted. An open page closes it by itself.
+    /// Withdraws the notification about a post that was deleted or read.
+    ///
+    /// It is removed from the queues. If the post was deleted, browsers that already show it get a push message that
+    /// replaces it, except those whose page is open and closes it by itself.
     async fn withdraw(&self, withdrawal: &Withdrawal, unread: u64) -> Result<(), Failure> {
         let mut showing = Vec::new();
         let mut state = self.state().await?;
@@ -241,12 +253,14 @@ impl Browsers {
             });
             self.send(browser, to, message)
         });
-        // After a failure, the page closes the notification when it opens.
+        // Ignore failures, because the page also closes the notification when it is next opened.
         join_all(sends).await;
         Ok(())
     }
 
-    /// Sends a message, and keeps the service's answer. The outer error is the node's own.
+    /// Sends a push message, and records the push service's answer.
+    ///
+    /// The inner result is that answer. The outer error is a failure of this node.
     async fn send(
         &self,
         browser: &BrowserId,
@@ -255,6 +269,7 @@ impl Browsers {
     ) -> Result<Result<(), PushError>, Failure> {
         let mut bytes = message.to_string().into_bytes();
         bytes.resize(bytes.len().next_multiple_of(PADDING_BYTES), b' ');
+        // If many messages may be waiting at the push service already, let this one be replaced by later ones.
         let is_crowded = {
             let state = self.state().await?;
             state.queues.get(browser).is_some_and(PushQueue::is_crowded)
@@ -296,7 +311,7 @@ impl Browsers {
     }
 }
 
-/// What the service worker shows. A later message with the same tag replaces it.
+/// Builds the JSON that the service worker shows as a notification. A later one with the same tag replaces it.
 fn message(notice: &Notice, unread: u64, to: &PushForm) -> Value {
     let text = NoticeText::of(notice, to.language, to.with_text);
     let tag = match Subject::of(notice) {

@@ -1,8 +1,9 @@
 //! The push notifications that wait for one browser, and when they are due. `push` sends them.
 //!
-//! A browser whose page is open needs no push. But an open socket does not prove that, because a proxy keeps it for
-//! minutes after the phone has gone. So the page *confirms* regularly that it is there. Only a recent confirmation
-//! holds a notification back, and only the page's word that it has seen everything drops one.
+//! A browser whose page is open needs no push. But an open event stream does not prove that the page is open, because a
+//! proxy keeps the socket for minutes after the phone has gone. So the page sends a regular heartbeat, or
+//! *confirmation*. A notification is held back only while there is both a stream and a recent confirmation. It is
+//! dropped when the page reports that it has received all of the node's events.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -47,23 +48,23 @@ pub(super) struct PushQueue {
 }
 
 impl PushQueue {
-    /// Records that the page is there.
+    /// Records a heartbeat of the page.
     pub(super) fn confirm(&mut self, now: Instant) {
         self.confirmed_at = Some(now);
         self.unconfirmed = 0;
     }
 
-    /// Counts a message that the service has taken.
+    /// Counts a message that the push service has accepted.
     pub(super) fn count_taken(&mut self) {
         self.unconfirmed = self.unconfirmed.saturating_add(1);
     }
 
-    /// Whether the service may store [`STORED_MAX`] messages for this browser.
+    /// Whether [`STORED_MAX`] or more messages may be waiting at the push service for this browser.
     pub(super) fn is_crowded(&self) -> bool {
         self.unconfirmed >= STORED_MAX
     }
 
-    /// Until when the page counts as there, if it has an event stream.
+    /// Returns until when the page counts as open, provided that it also has an event stream.
     pub(super) fn confirmed_until(&self) -> Option<Instant> {
         self.confirmed_at.map(|at| at + SILENCE_MAX)
     }
@@ -72,16 +73,16 @@ impl PushQueue {
         self.waiting.push(notice, now);
     }
 
-    /// Drops what waits: the user has seen it.
+    /// Drops the waiting notifications, because the user has seen their posts.
     pub(super) fn clear(&mut self) {
         self.waiting = Pacer::default();
     }
 
     /// Drops or replaces a waiting notification whose post was deleted or read.
     ///
-    /// Returns the post whose notification the browser already shows and must close. A post that was read is never
-    /// returned: each push message must show something, so it would only trade one notification for another. The page
-    /// closes that notification when it opens.
+    /// Returns the post whose notification the browser already shows and must close. A post that was merely read is
+    /// never returned. Browsers require every push message to show a notification, so closing one by push would only
+    /// replace it with another. The page closes that notification when it is opened.
     pub(super) fn withdraw(&mut self, withdrawal: &Withdrawal) -> Option<EventId> {
         let topic = withdrawal.topic_id;
         self.waiting.withdraw(withdrawal);
@@ -91,11 +92,13 @@ impl PushQueue {
         match withdrawal.instead.as_ref().and_then(|notice| notice.post) {
             // Nothing is left to notify of in this topic, so withdraw whichever of its posts the browser shows.
             None => self.shown.remove(&topic),
+            // Another post can take the place of the withdrawn one, but only if the browser shows the withdrawn one.
             Some(_) if self.shown.get(&topic) != Some(&withdrawal.post) => None,
             Some(post) => self.shown.insert(topic, post),
         }
     }
 
+    /// Returns when the next notification is due: not while the page counts as open, nor before a pending retry.
     pub(super) fn next_due(&self, has_stream: bool) -> Option<Instant> {
         let held = self.confirmed_until().filter(|_| has_stream);
         let paused = self.retry.map(|(_, at)| at);

@@ -1,4 +1,5 @@
-//! Answers a browser's repeated request with its first answer, so that a lost connection writes nothing twice.
+//! Answers a browser's repeated request with its first answer, so that a retry after a lost connection writes nothing
+//! twice.
 //!
 //! The page gives each request an id, and sends it again if no answer arrives. Answers are kept only in memory. To
 //! survive a restart, a post's event id is also written to a *journal* on the disk, after signing and before the
@@ -18,7 +19,7 @@ use crate::{
     Failure, catalogue::problems::NodeProblem, use_cases::browsers::JournalEntry, views::BrowserId,
 };
 
-/// Answers and journal entries that are kept for one browser.
+/// The most answers, and the most journal entries, that are kept for one browser.
 const REQUESTS_MAX: usize = 256;
 
 const ID_BYTES_MAX: usize = 64;
@@ -49,6 +50,7 @@ impl RequestKey {
 pub(super) struct Answers(Mutex<VecDeque<(String, Arc<OnceCell<Value>>)>>);
 
 impl Answers {
+    /// Returns the cell that holds the answer to a request, and adds an empty one for a new request.
     fn slot(&self, request: &str) -> Arc<OnceCell<Value>> {
         let mut answers = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some((_, slot)) = answers.iter().find(|(id, _)| id == request) {
@@ -74,7 +76,9 @@ impl Browsers {
         slot.get_or_try_init(|| work).await.cloned()
     }
 
-    /// Records the event that was signed for a request. It replaces one that was never stored.
+    /// Records the event that was signed for a request.
+    ///
+    /// It replaces the entry of an earlier try, whose event was signed but never stored.
     pub(crate) async fn journal(
         &self,
         key: &RequestKey,

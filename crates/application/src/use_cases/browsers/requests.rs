@@ -1,7 +1,7 @@
 //! The requests by which the user signs browsers in and out, and lists them.
 //!
-//! Signing out a lost phone is not enough if it has made invites or changed mailboxes. So the list also shows those,
-//! and who has joined by the invites. Removing the browser can revoke the invites.
+//! Signing out a lost phone is not enough if it has made invites or changed the relays of a topic's mailbox. So the
+//! list also shows those, and who has joined by the invites. Removing the browser can revoke the invites.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,6 +16,7 @@ use crate::{
 };
 
 impl Local {
+    /// Makes a sign-in code. With `asks`, the user must also confirm the browser that presents it.
     pub(crate) async fn add_browser(
         &self,
         name: Option<&str>,
@@ -37,6 +38,7 @@ impl Local {
             self.fill_invites(browser).await?;
             browser.mailboxes = self.stored().show_mailbox_changes(&browser.id).await?;
         }
+        // List a signed-out browser only while something that it did may need the user's attention.
         let has_traces = |it: &BrowserView| {
             it.open_invites > 0
                 || !it.newcomers.is_empty()
@@ -66,6 +68,9 @@ impl Local {
         self.show_browser(&id.0).await
     }
 
+    /// Signs a browser out, and with `close_invites` revokes the unrevoked invites that it made.
+    ///
+    /// The browser stays in the list, as signed out, if the user may still have to deal with something that it did.
     pub(crate) async fn remove_browser(
         &self,
         browser: &str,
@@ -80,7 +85,7 @@ impl Local {
         view.mailboxes = self.stored().show_mailbox_changes(&view.id).await?;
         let known = view.newcomers.len();
         if let Some(node) = node {
-            // One topic that refuses must not leave the invites of the others open.
+            // Go on after a failure, so that one topic does not keep the invites of the others from being revoked.
             let mut closed = Ok(());
             for (topic, invite) in invites {
                 let invite = Some(invite);
@@ -91,13 +96,14 @@ impl Local {
                     closed = Err(failure);
                 }
             }
-            // Read the invites again. Before it revokes one, the node compares logs with members, and so may have
-            // learned who has used it.
+            // Read the invites again. Before it revokes one, the node syncs the membership log with other members, and
+            // so may have learned who has used it.
             let mut after = BrowserView {
                 newcomers: Vec::new(),
                 open_in_left: Vec::new(),
                 ..view.clone()
             };
+            // Report a failure to revoke only if an invite is in fact still valid.
             if !self.fill_invites(&mut after).await?.is_empty() {
                 closed?;
             }
@@ -105,8 +111,9 @@ impl Local {
             // It may also have learned that this device is no longer a member, and so cannot revoke the invite.
             view.open_in_left = after.open_in_left;
         }
-        // Keep the browser listed, until the user removes it a second time, if it has an invite that this device cannot
-        // revoke or has changed a mailbox.
+        // Keep the browser listed if valid invites remain, or if the sync has revealed further people who joined by
+        // them. If it has an invite that this device cannot revoke or has changed a mailbox, keep it listed until the
+        // user removes it a second time.
         let is_told =
             (view.open_in_left.is_empty() && view.mailboxes.is_empty()) || view.is_signed_out;
         if (closes || view.open_invites == 0) && view.newcomers.len() <= known && is_told {
@@ -122,8 +129,10 @@ impl Local {
         }
     }
 
-    /// Fills in what became of the invites that a browser has made, and returns the open ones that this device
-    /// can close.
+    /// Fills in what became of the invites that a browser has made, and returns the valid ones that this device can
+    /// revoke.
+    ///
+    /// Topics that have such a valid invite, but of which this device is no longer a member, go into `open_in_left`.
     async fn fill_invites(
         &self,
         view: &mut BrowserView,
@@ -131,7 +140,7 @@ impl Local {
         let stored = self.stored();
         let mut open = Vec::new();
         let made = BTreeSet::from_iter(stored.browsers()?.invites(&view.id).await?);
-        // The latest name of each topic comes last.
+        // A topic may have had several names. The latest comes last, and so wins in the map.
         let names = BTreeMap::from_iter(stored.book.private_names().await?);
         for topic in BTreeSet::from_iter(made.iter().map(|(topic, _)| *topic)) {
             // Nothing is known of a topic that the user has erased.

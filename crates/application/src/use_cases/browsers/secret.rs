@@ -23,7 +23,7 @@ pub(super) fn short() -> String {
     code
 }
 
-/// A typed code without case, spaces and dashes.
+/// Normalises a typed code: it makes it upper case, and drops everything but letters and digits.
 pub(super) fn normalised(code: &str) -> String {
     let chars = code.chars().filter(|c| c.is_alphanumeric());
     chars.map(|c| c.to_ascii_uppercase()).collect()

@@ -1,7 +1,7 @@
 //! The sessions of signed-in browsers: recognising a browser by its secrets, listing, renaming and signing it out.
 //!
 //! The web server calls `authenticate` for a browser's requests. A signed-out browser keeps its record for as long as
-//! the user may need to undo what it did: the invites that it made, and its changes to mailboxes.
+//! the user may need to undo what it did: the invites that it made, and its changes to the relays of topics' mailboxes.
 
 use std::sync::Arc;
 
@@ -22,12 +22,12 @@ use crate::{
 
 pub(super) const BROWSERS_MAX: usize = 32;
 
-/// Event streams of one browser: one for each visible window.
+/// The most event streams that one browser may have open. Each visible window needs one.
 pub(super) const STREAMS_MAX: usize = 8;
 
 const NAME_CHARS_MAX: usize = 64;
 
-/// Invites of one browser that are remembered.
+/// The most invites of one browser that are remembered.
 const INVITES_MAX: usize = 256;
 
 /// The precision of the stored time of the last use. A finer one would cost a disk write for each request.
@@ -47,10 +47,12 @@ pub struct Credentials {
     pub token: String,
 }
 
-/// What the node knows of a session while it runs.
+/// The part of a session that is kept only in memory.
 pub(super) struct Session {
+    /// The answers to its latest requests, for when it repeats one.
     pub(super) answers: Answers,
     signed_out: CancellationToken,
+    /// One permit is taken for each open event stream.
     streams: Arc<Semaphore>,
 }
 
@@ -64,17 +66,21 @@ impl Default for Session {
     }
 }
 
-/// Held while a browser has an event stream open. The browser then counts as online while its page keeps confirming.
+/// A guard that is held while a browser has an event stream open.
+///
+/// The browser counts as online while it has a stream and its page keeps sending heartbeats.
 #[derive(Debug)]
 pub struct Attendance {
     _stream: OwnedSemaphorePermit,
 }
 
 impl State {
+    /// Returns the records of the browsers that the user's list may show, including signed-out ones.
     fn known(&self) -> impl Iterator<Item = &BrowserRecord> {
         self.records.iter().filter(|record| record.is_known())
     }
 
+    /// Returns the record of a browser, or fails if it is not signed in.
     pub(super) fn record(&self, browser: &BrowserId) -> Result<&BrowserRecord, BrowserProblem> {
         let record = signed_in(&self.records).find(|record| record.id == *browser);
         record.ok_or(BrowserProblem::SignedOut)
@@ -91,6 +97,7 @@ impl State {
         session.is_some_and(|session| session.streams.available_permits() < STREAMS_MAX)
     }
 
+    /// Builds a browser's view from its record. The caller fills in what became of its invites and mailbox changes.
     pub(super) fn view(&self, record: &BrowserRecord) -> BrowserView {
         BrowserView {
             id: record.id.clone(),
@@ -112,7 +119,7 @@ impl State {
 }
 
 impl Browsers {
-    /// The browser that has this cookie, and this token if one is given.
+    /// Finds the browser that has this cookie, and this token if one is given, and updates its time of last use.
     pub(crate) async fn authenticate(
         &self,
         cookie: &str,
@@ -145,6 +152,7 @@ impl Browsers {
         Ok(state.sessions.entry(browser.clone()).or_default().clone())
     }
 
+    /// Registers a new event stream of a browser. Fails if it has too many.
     pub(crate) async fn attend(&self, browser: &BrowserId) -> Result<Attendance, Failure> {
         let stream = self.session(browser).await?.streams.clone();
         let full = |_| BrowserProblem::TooManyStreams { limit: STREAMS_MAX };
@@ -153,7 +161,7 @@ impl Browsers {
         Ok(Attendance { _stream })
     }
 
-    /// Returns once the browser is not signed in.
+    /// Waits until the browser is signed out. Returns at once if it is not signed in.
     pub(crate) async fn signed_out(&self, browser: &BrowserId) {
         if let Ok(session) = self.session(browser).await {
             session.signed_out.cancelled().await;
@@ -227,7 +235,7 @@ impl Browsers {
         Ok(())
     }
 
-    /// Forgets a browser that is signed out. Its changes to mailboxes stay revertible for a while.
+    /// Removes a signed-out browser from the user's list. Its changes to mailboxes stay revertible for a while.
     pub(crate) async fn forget(&self, browser: &BrowserId) -> Result<(), Failure> {
         let end = UnixMs(self.clock.now().unix.0 + REMOVAL_MS);
         let forget = |records: &mut Vec<BrowserRecord>| {
@@ -241,7 +249,7 @@ impl Browsers {
         self.update(&mut *self.state().await?, forget).await
     }
 
-    /// The invites that a browser has made, open or not.
+    /// Lists the invites that a browser has made, whether or not they are still valid.
     pub(crate) async fn invites(
         &self,
         browser: &BrowserId,
@@ -270,7 +278,7 @@ fn is_named(record: &BrowserRecord, name: &str) -> bool {
     record.name.to_lowercase() == name.to_lowercase()
 }
 
-/// A name that the user typed.
+/// Trims and validates a name that the user typed. Fails if another signed-in browser has it.
 pub(super) fn checked_name(name: &str, others: &[BrowserRecord]) -> Result<String, Failure> {
     let name = name.trim().to_owned();
     let limit = NAME_CHARS_MAX;
@@ -292,7 +300,7 @@ pub(super) fn unused_name(name: &str, others: &[BrowserRecord]) -> String {
     unused.expect("the numbers outlast the browsers")
 }
 
-/// What a browser calls itself, as one short line.
+/// Cuts a browser's description of itself down to one short line.
 pub(super) fn shown_agent(agent: &str) -> String {
     let agent: String = one_line(agent).chars().take(NAME_CHARS_MAX).collect();
     if agent.is_empty() {

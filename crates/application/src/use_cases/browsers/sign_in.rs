@@ -1,8 +1,8 @@
 //! The steps by which a browser signs in.
 //!
 //! 1. The user makes a code (`offer`), and opens its link or types it in the browser.
-//! 2. The browser presents the code (`redeem`). If the code was made to ask, the browser and the node show the same
-//!    three words, and the browser waits (`await_answer`).
+//! 2. The browser presents the code (`redeem`). Unless the code requires confirmation (`asks`), the browser gets its
+//!    session at once. Otherwise it and the node show the same three words, and it waits (`await_answer`).
 //! 3. The user compares the words and allows the browser (`answer`), which then gets its session.
 
 use std::time::Duration;
@@ -26,7 +26,7 @@ use crate::{
 /// The longest time that a browser's request waits for the user's answer. Proxies give up after a minute.
 const WAIT_MAX: Duration = Duration::from_secs(25);
 
-/// How far a browser has come.
+/// The state of a browser's sign-in.
 #[derive(Clone)]
 pub enum SignInStep {
     /// The user has yet to allow it.
@@ -49,6 +49,9 @@ struct OpenCode {
 }
 
 impl OpenCode {
+    /// Builds the link for this code at an address.
+    ///
+    /// `address.node` is set for the tunnel, which accepts no short code, so none is shown then.
     fn at(self, address: WebAddress) -> BrowserOffer {
         let mut fields = Vec::from_iter(address.node.map(|node| format!("node={node}")));
         fields.push(format!("code={}", self.long));
@@ -99,6 +102,7 @@ impl Browsers {
                 }
                 Err(problem) => problem,
             };
+            // Tell the user why the tunnel cannot be used, unless simply no host for its page is configured.
             why_not = (problem != BrowserProblem::NoAppUrl).then_some(problem);
             reach = WebReach::Network;
         }
@@ -110,6 +114,7 @@ impl Browsers {
         })
     }
 
+    /// Makes a code, and opens the port or the tunnel that it needs. If that fails, the code is removed again.
     async fn open_code(
         &self,
         name: Option<&str>,
@@ -157,7 +162,7 @@ impl Browsers {
         })
     }
 
-    /// Allows the browser that asks, or ends the code.
+    /// Handles the user's answer for a code: signs in the browser that waits with it, or cancels the code.
     pub(crate) async fn answer(&self, id: u32, is_allowed: bool) -> Result<(), Failure> {
         let mut state = self.state().await?;
         let offer = state.offers.by_id(id, self.clock.now().unix);
@@ -176,6 +181,7 @@ impl Browsers {
         Ok(())
     }
 
+    /// Cancels all codes that could still sign a browser in, and returns their number.
     pub(crate) async fn end_codes(&self) -> Result<usize, Failure> {
         let mut state = self.state().await?;
         let ended = state.offers.refuse_all();
@@ -184,7 +190,7 @@ impl Browsers {
         Ok(ended)
     }
 
-    /// Uses up a code for a browser.
+    /// Handles a code that a browser presents: signs the browser in, or returns the words that the user must confirm.
     pub(crate) async fn redeem(
         &self,
         code: &str,
@@ -210,7 +216,8 @@ impl Browsers {
         Ok(SignInStep::Asking { words, claim })
     }
 
-    /// Waits a while for the user's answer.
+    /// Waits up to `WAIT_MAX` for the user's answer. Without one it returns `Asking` again, and the browser repeats the
+    /// call.
     pub(crate) async fn await_answer(&self, claim: &str) -> Result<SignInStep, Failure> {
         let mut changes = self.changes.subscribe();
         let until = Instant::now() + WAIT_MAX;

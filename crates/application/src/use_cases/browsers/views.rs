@@ -26,7 +26,7 @@ impl Stored {
             return Ok(views);
         }
         let choices = self.book.record(CHOICES).await?.unwrap_or_default();
-        // The latest name of each topic comes last.
+        // A topic may have had several names. The latest comes last, and so wins in the map.
         let names = BTreeMap::from_iter(self.book.private_names().await?);
         for changes in all {
             let topic = changes.topic();
@@ -35,6 +35,8 @@ impl Stored {
                 continue;
             };
             let is_joined = self.book.joined_topic(topic).await?.is_some();
+            // The relays that the user proposes to the other members. `None` if the proposal is another member's or the
+            // topic was left, since it cannot be reverted then.
             let own = match find_proposal(self.store.as_ref(), topic, self.now()).await? {
                 _ if !is_joined => None,
                 Some(proposal) => (proposal.by == self.profile.author).then_some(proposal.relays),

@@ -1,7 +1,8 @@
 //! Founds a community, and chooses the founder whom the user follows in a topic.
 //!
 //! A community is a public topic whose readers follow the moderation of one person, the founder. To found one, the user
-//! follows themselves, writes the topic's page, approves the first people, and may post a link for the others.
+//! follows themselves, writes the topic's *page* (its description and pinned posts), approves the first people, and may
+//! post a link with which the others can follow them.
 
 use kukuri_domain::{AuthorId, TopicKeys, TopicRef, topic::TopicLink};
 
@@ -16,7 +17,11 @@ use crate::{
 };
 
 impl Local {
-    /// Founds a community. The announcement is posted last, so that repeating this after a failure posts it only once.
+    /// Founds a community, and approves `people` as its first members.
+    ///
+    /// With `inherits`, it takes over the page and the hidden people and posts from the founder whom the user followed
+    /// before. The `announcement` is posted with the link if anybody else has written in the topic. It is posted last,
+    /// so that repeating this request after a failure posts it only once.
     pub(crate) async fn found_community(
         &self,
         topic: &TopicRef,
@@ -49,6 +54,7 @@ impl Local {
         Ok(founded)
     }
 
+    /// Sets whose moderation the user follows in a public topic. With `None`, the user follows nobody.
     pub(crate) async fn set_founder(
         &self,
         topic: &TopicRef,
@@ -67,6 +73,8 @@ impl Local {
             }
             None => {
                 record_founder(stored.book.as_ref(), &topic.name, founder).await?;
+                // Screens now read a second topic, the circle topic, which has the posts of the approved people. Copy
+                // the read mark there, so that those posts do not become unread again.
                 let marks = stored.store.read_marks().await?;
                 let mark = marks.into_iter().find(|(id, _)| *id == topic.id);
                 if let Some(((_, mark), founder)) = mark.zip(founder) {

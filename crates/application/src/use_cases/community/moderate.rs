@@ -1,8 +1,8 @@
 //! Moderation of a public topic: what its founder and the moderators, together called *hosts*, can do.
 //!
-//! The founder writes the *page*, with a description and pinned posts, and names moderators. Hosts write signed
-//! *labels* that approve (*welcome*) or hide a person or a post. The `Circle` is the state that follows from the
-//! labels.
+//! The founder writes the *page*, an event with the topic's description and pinned posts, and names moderators. Hosts
+//! write *labels*, signed events that approve (*welcome*) or hide a person or a post, or make somebody a moderator. A
+//! label's `Word` says which of these it does. The `Circle` holds the roles that follow from all labels.
 //!
 //! Must never write a label that changes nothing. Must never end a moderator's role as a side effect of another label,
 //! because that also voids all labels that the moderator wrote.
@@ -31,11 +31,14 @@ use crate::{
 
 /// The date, in 1970, of the labels and the page that are written at a founding.
 ///
-/// A founder who was restored from an older backup may found the community again without knowing the labels and the
-/// page that exist. The newest one counts, so with this date the existing ones win.
+/// A founder whose device was restored from an older backup may found the community again before the existing labels
+/// and page have arrived. The newest label or page counts, so with this date the existing ones win.
 const LONG_AGO: UnixMs = UnixMs(1_000);
 
 impl Running {
+    /// Sets the description on the founder's page.
+    ///
+    /// If the page does not say yet how the topic's name is spelt, it also gets the spelling that the founder typed.
     pub(crate) async fn set_about(&self, topic: &TopicRef, about: &str) -> Result<(), Failure> {
         let (handle, community) = self.require_founder(topic).await?;
         let description = about.trim().to_owned();
@@ -59,7 +62,7 @@ impl Running {
     /// Writes a new founder's first page.
     ///
     /// With `inherits`, it takes over the page and the hidden people and posts of the founder whom the user followed
-    /// before.
+    /// before. That page's description is taken over only with `inherits_description`.
     pub(super) async fn begin_community(
         &self,
         topic: &TopicRef,
@@ -73,6 +76,7 @@ impl Running {
         {
             let mut hidden = hidden_subjects(&earlier);
             let me = Subject::Key(circle.founder());
+            // Never hide the new founder, and do not overrule a label that this community already has.
             hidden.retain(|subject| *subject != me && circle.deciding(*subject).is_none());
             Box::pin(handle.label_from(LONG_AGO, Word::Hide, &hidden)).await?;
             page = earlier.page().clone();
@@ -82,6 +86,7 @@ impl Running {
         }
         let spelling = self.stored.find_own_spelling(&community).await?;
         page.spelling = page.spelling.or(spelling);
+        // Write the page only if this founder has none yet.
         if circle.page_order().is_none() && page != Page::default() {
             Box::pin(handle.set_page_from(LONG_AGO, &page)).await?;
         }
@@ -129,6 +134,7 @@ impl Running {
         }))
     }
 
+    /// Approves or hides people, or makes them moderators. Returns the number of people whose role has changed.
     pub(crate) async fn label_people(
         &self,
         topic: &TopicRef,
@@ -151,6 +157,7 @@ impl Running {
                         CommunityProblem::ModeratorStays { topic }.into()
                     });
                 }
+                // Skip those who have this role already, and hosts, whose role another label would end.
                 (_, CircleRole::Host)
                 | (Word::Welcome, CircleRole::Member)
                 | (Word::Hide, CircleRole::Hidden) => {}
@@ -181,8 +188,8 @@ impl Running {
 
     /// Sends the founder's link to people who were approved.
     ///
-    /// Labels travel in a second topic that only the founder's followers join. Without the link, anybody else would
-    /// never learn of their approval.
+    /// Labels travel in a second topic that only the founder's followers join. Without the link, a person who does not
+    /// follow the founder yet would never learn of their approval.
     async fn send_link(&self, handle: &TopicHandle, community: &Community, people: &[Subject]) {
         let link = TopicLink {
             name: community.topic.name.clone(),
@@ -226,7 +233,9 @@ impl Running {
         write_labels(&handle, word, &[subject]).await
     }
 
-    /// Makes a moderator an ordinary member, which voids their labels. With `keeps_labels`, the founder repeats them.
+    /// Makes a moderator an ordinary member, which voids the labels that they wrote.
+    ///
+    /// With `keeps_labels`, the founder first writes the same labels, so that those decisions stay in force.
     pub(crate) async fn dismiss_moderator(
         &self,
         topic: &TopicRef,
@@ -264,6 +273,7 @@ impl Running {
 }
 
 impl Stored {
+    /// Shows whose roles, and how many posts, would change if a moderator were dismissed and their labels became void.
     pub(crate) async fn preview_dismissal(
         &self,
         topic: &TopicRef,
@@ -293,7 +303,7 @@ impl Stored {
         Ok(names.get(Named::Spelling(community.topic.id)))
     }
 
-    /// Resolves a topic whose founder is this person.
+    /// Resolves a community, and fails unless the user is its founder.
     async fn find_own_community(&self, topic: &TopicRef) -> Result<Community, Failure> {
         let community = self.find_community(topic).await?;
         if community.circle.founder() != self.profile.author {
@@ -320,7 +330,9 @@ fn without_moderator(community: &Community, person: AuthorId) -> Result<Circle, 
     }))
 }
 
-/// The people and posts that the two circles treat differently, without the hosts of the first.
+/// Lists the people whose role differs between two circles, and the posts that only one of them hides.
+///
+/// The hosts of `before` are left out.
 fn depending_on(before: &Circle, after: &Circle) -> Vec<Subject> {
     let differs = |subject: &Subject| match *subject {
         Subject::Key(key) => ![CircleRole::Host, after.role(key)].contains(&before.role(key)),

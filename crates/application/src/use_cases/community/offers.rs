@@ -1,8 +1,9 @@
 //! Lists the founders whom the user could follow in a public topic that they joined by its name alone.
 //!
-//! Following a founder means accepting their moderation. Candidates are those who have approved the user and sent a
-//! link (an *offer*), and those who have posted their own link in the topic. They are sorted by when this device first
-//! saw them. Must never rank them by anything that they could choose themselves, such as the date of a post.
+//! Following a founder means accepting their moderation. Candidates are those who have approved the user and sent them
+//! a link (an *offer*), and those who have posted their own link in the topic. They are sorted by when this device
+//! received their oldest event. Must never rank them by anything that they could choose themselves, such as the date of
+//! a post.
 
 use std::collections::BTreeSet;
 
@@ -24,13 +25,13 @@ use crate::{
     views::FounderView,
 };
 
-/// The words with which every link begins.
+/// The text with which every link to a topic begins.
 const LINK_WORDS: &str = "kukuri:topic";
 
 /// The number of recent posts with a link that are searched for founders.
 const LINKS_MAX: u32 = 200;
 
-/// The most founders that are listed. Each costs a pass through the topic.
+/// The most founders that are listed. Finding the oldest event of each takes a scan of the topic.
 const FOUNDERS_MAX: usize = 20;
 
 impl Stored {
@@ -104,6 +105,7 @@ impl Stored {
         Ok(posters)
     }
 
+    /// Returns when this device received an author's oldest event in a topic, or the current time if it has none.
     async fn find_first_arrival(&self, topic: TopicId, key: AuthorId) -> Result<UnixMs, Failure> {
         let oldest = self.store.events_by(topic, [key].into(), None, 1).await?;
         let ids = oldest.iter().map(|event| event.id()).collect();

@@ -1,8 +1,12 @@
-//! Reads a community, which is a public topic that a founder moderates: its page, its people, and news for the inbox.
+//! Reads a community, which is a public topic that a founder moderates: its description, pinned posts, people and news.
 //!
 //! The *circle* consists of the *hosts* (the founder and the moderators) and the members whom they have approved.
-//! Anybody else who is not hidden is a *newcomer*. Must never show a newcomer's words, except in the lists of waiting
-//! people that the user has asked for.
+//! Anybody else who is not hidden is a *newcomer*. These roles follow from *labels*, signed events that the hosts
+//! write. The founder's *page* is an event with the description and the pinned posts. Each reader chooses which founder
+//! to follow, so one topic can have several circles.
+//!
+//! Must never show what a newcomer wrote, except in the lists of people waiting for approval that the user has asked
+//! for.
 
 use std::{cmp::Reverse, collections::BTreeSet};
 
@@ -32,7 +36,7 @@ use crate::{
     },
 };
 
-/// The most people whom a new founder is offered to approve at once.
+/// The most people who are suggested to a new founder for approval.
 const CANDIDATES_MAX: usize = 1_000;
 
 /// The most of those people who are shown with their latest post.
@@ -71,7 +75,8 @@ impl Local {
         }))
     }
 
-    /// The posts of the founder's page, newest first, without those that the reader is not to see.
+    /// Lists the posts that the founder has pinned, newest first, except deleted or hidden ones and those of muted
+    /// people.
     pub(crate) async fn list_page_pins(
         &self,
         community: &Community,
@@ -89,6 +94,7 @@ impl Local {
         self.complete_posts(&source, posts).await
     }
 
+    /// Lists the people who have posted and wait for approval, each with their newest post.
     pub(crate) async fn list_newcomers(
         &self,
         topic: &TopicRef,
@@ -196,7 +202,8 @@ impl Stored {
                 }
             };
             let mut at = label.order.at();
-            // A label that was taken over at a founding is dated in 1970. Show the time of its arrival instead.
+            // When a new founder takes over an earlier founder's labels, the copies are dated in 1970, so that any
+            // other label overrules them. Show the time of arrival instead.
             if at.0 < DAY_MS
                 && let Some(stored) = self
                     .store
@@ -216,6 +223,7 @@ impl Stored {
         Ok(views)
     }
 
+    /// Lists the people of the circle: the founder, the moderators and then the members, each group sorted by name.
     pub(crate) async fn list_circle_members(
         &self,
         topic: &TopicRef,
@@ -235,7 +243,7 @@ impl Stored {
         Ok(people.into_iter().map(view).collect())
     }
 
-    /// The circle of the last founder whom the user has followed, besides themselves.
+    /// Loads the circle of the last founder whom the user has followed, other than the user.
     pub(super) async fn load_earlier_circle(
         &self,
         topic: &JoinedTopic,
@@ -248,12 +256,17 @@ impl Stored {
         }
     }
 
+    /// Whether anybody but the user has posted in a topic. Reading two authors is enough to tell.
     pub(super) async fn has_other_writers(&self, topic: TopicId) -> Result<bool, Failure> {
         let keys = AuthorId([0; 32])..=AuthorId([u8::MAX; 32]);
         let two = self.store.authors_within(topic, keys, 2).await?;
         Ok(two.iter().any(|key| *key != self.profile.author))
     }
 
+    /// Lists the inbox items about communities, newest first.
+    ///
+    /// They report a change of the user's role, newcomers who wait for a host, and *offers*: approvals by a founder
+    /// whom the user does not follow yet.
     pub(crate) async fn list_community_news(&self) -> Result<Vec<CommunityNews>, Failure> {
         let communities = self.list_communities().await?;
         let offers = self.list_offers().await?;
@@ -308,6 +321,8 @@ impl Stored {
         let Some(label) = label.copied().filter(|label| is_recent(label.order.at())) else {
             return Ok(None);
         };
+        // The item's id decides whether it counts as read. A newcomer gets an item only if they were approved before,
+        // and its id is the circle's, so that the founder's later labels do not make it new again.
         let id = match role {
             CircleRole::Newcomer if !self.list_moved_aside(circle).await?.contains(&me) => {
                 return Ok(None);
@@ -322,7 +337,9 @@ impl Stored {
         }))
     }
 
-    /// Builds the inbox item that tells a host of waiting newcomers. Its id holds the day, so it is new once a day.
+    /// Builds the inbox item that tells a host of waiting newcomers.
+    ///
+    /// Its id contains the date, so it becomes unread again once a day.
     async fn find_newcomer_news(
         &self,
         community: &Community,
@@ -352,7 +369,8 @@ impl Stored {
         Ok(writers)
     }
 
-    /// The people who were in this circle, or in that of an earlier founder.
+    /// Lists the people who have lost their approval here, or were members under a founder whom the user followed
+    /// before.
     async fn list_former_members(
         &self,
         community: &Community,
@@ -367,8 +385,8 @@ impl Stored {
 
     /// Lists the people who have lost their approval.
     ///
-    /// When that happens, the engine moves their posts from the circle's topic to a separate one (`aside`), so they are
-    /// the writers there.
+    /// The posts of approved people are stored in a topic of their own. When a person loses their approval, the engine
+    /// moves their posts from there to another stored topic (`aside`), so these people are the authors in that one.
     async fn list_moved_aside(&self, circle: &Circle) -> Result<BTreeSet<AuthorId>, Failure> {
         let writers = self.store.writers(circle.id().aside()).await?;
         Ok(writers.iter().map(|writer| writer.author).collect())

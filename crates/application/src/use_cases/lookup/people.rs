@@ -32,7 +32,7 @@ impl Stored {
         Ok(self.get_profile(key).await?.author)
     }
 
-    /// This profile's author, with their name.
+    /// Returns the user as an author, with their name.
     pub(crate) async fn get_own_author(&self) -> Result<AuthorView, Failure> {
         Ok(self.get_profile(self.profile.author).await?.author)
     }
@@ -61,6 +61,7 @@ impl<'a> NameCache<'a> {
         Self { stored, known }
     }
 
+    /// Sets an author's name, and reads it from the store only once for each author.
     pub(crate) async fn fill(&mut self, author: &mut AuthorView) -> Result<(), Failure> {
         if let Some(name) = self.known.get(&author.pubkey) {
             author.name.clone_from(name);

@@ -12,7 +12,9 @@ use crate::{
 };
 
 impl Local {
-    /// The roster of a private topic, joined or left. `None` for a public one, and for a damaged log.
+    /// Loads the roster of a private topic, joined or left.
+    ///
+    /// Returns `None` for a public topic, and if the membership log is damaged.
     pub(crate) async fn load_roster(&self, id: TopicId) -> Result<Option<Roster>, Failure> {
         if let Some(node) = self.running()
             && let Some(roster) = node.engine.running_roster(id).await
@@ -39,11 +41,13 @@ impl Local {
 }
 
 impl Stored {
+    /// Builds the roster from a stored membership log. It needs none of the profile's keys.
     pub(crate) fn read_roster(&self, group: StoredGroup) -> Option<Roster> {
         Roster::of_locked(self.profile.author, self.profile.peer_id, group, self.now())
     }
 }
 
+/// Returns the handle for the membership of a private topic. Fails for a public topic.
 pub(crate) fn group_of(topic: &TopicHandle) -> Result<&GroupHandle, Failure> {
     topic
         .group()

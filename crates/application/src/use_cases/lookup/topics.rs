@@ -31,17 +31,18 @@ const NAMING_EVENTS_MAX: u32 = 64;
 
 /// The action that a `topic.join` request resolves to.
 pub(crate) enum JoinTarget {
-    /// Open this joined private topic. A name alone never admits anybody to one.
+    /// The name means this private topic, which is already joined. Joining a new one always takes an invite.
     Private(JoinedTopic),
     /// Join the public topic of this name.
     Public(TopicName),
 }
 
 impl Running {
-    /// The handle of the joined topic that `topic` names. The call counts as looking at the topic, which makes it
-    /// search for members more often.
+    /// Returns the handle of the joined topic that `topic` names, and starts the topic if it is not running.
     ///
-    /// A name is resolved in the topic book, not among the running topics. A node that has just started may already run
+    /// The call marks the topic as in use, which makes it search for members more often.
+    ///
+    /// A name is resolved among the stored topics, not the running ones. A node that has just started may already run
     /// the public topic of that name, but not yet the private one.
     pub(crate) async fn resolve_handle(&self, topic: &TopicRef) -> Result<TopicHandle, Failure> {
         let whole_id = match topic {
@@ -49,6 +50,8 @@ impl Running {
             TopicRef::Name(_) => None,
         };
         let handle = match whole_id.and_then(|id| self.engine.topic(&id)) {
+            // A moderated topic has a second topic for its approved posts. The id of that one means the public topic
+            // too.
             Some(handle) => Some(handle.plain_topic()),
             None => {
                 let id = self.stored.find_topic(topic).await?.id;
@@ -74,7 +77,8 @@ impl Stored {
         if let Some(left) = self.find_left_private(topic).await? {
             return Ok(left);
         }
-        // The topic book forgets a public topic that was left, but its id can be derived from its name.
+        // The list of topics forgets a public topic that was left, but its id can be derived from its name. Try the
+        // name both as older versions normalised it and as this one does.
         let names = match topic {
             TopicRef::Name(name) => vec![name.clone(), name.current()],
             TopicRef::IdPrefix(digits) => Vec::from_iter(self.find_public_name(digits).await?),
@@ -88,7 +92,7 @@ impl Stored {
         Err(not_joined)
     }
 
-    /// The name of the public topic with this whole id, as its events tell it.
+    /// Finds the name of a public topic in the tags of its stored events. `digits` must be its complete id.
     async fn find_public_name(&self, digits: &str) -> Result<Option<TopicName>, Failure> {
         let Ok(id) = digits.parse::<TopicId>() else {
             return Ok(None);
@@ -104,7 +108,7 @@ impl Stored {
 
     /// The private topic or direct message that last had this name, if it was left but not erased.
     async fn find_left_private(&self, topic: &TopicRef) -> Result<Option<JoinedTopic>, Failure> {
-        // For a topic that an earlier version left, only the log still has a name.
+        // If an older version of kukuri left the topic, its name is only in its membership log, so read both sources.
         let left = self.list_left_topics().await?.into_iter();
         let names = left.map(|left| (left.id, left.name));
         let names = names.chain(self.book.private_names().await?);
@@ -127,7 +131,8 @@ impl Stored {
         Ok(None)
     }
 
-    /// Adds to a view's counts the posts of the `earlier` topics that its topic has replaced.
+    /// Adds to a view's counts the posts of the `earlier` topics, which its topic has replaced after a theft and still
+    /// shows.
     pub(crate) async fn count_earlier(
         &self,
         view: &mut TopicView,
@@ -151,8 +156,8 @@ impl Stored {
     pub(crate) async fn find_topic(&self, topic: &TopicRef) -> Result<JoinedTopic, Failure> {
         let mut joined = self.list_joined().await?;
         if matches!(topic, TopicRef::Name(name) if name.is_of_devices()) {
-            // The topic that the user's devices share is replaced after a loss, and the old ones keep the name. Only
-            // the current one is meant.
+            // The private topic through which the user's devices sync is replaced when a device is lost, and the old
+            // ones keep the same name. Only the current one is meant.
             let current = device_record::current_topic(self.book.as_ref()).await?;
             joined.retain(|topic| {
                 topic.visibility == Visibility::Public || Some(topic.id) == current
@@ -164,6 +169,8 @@ impl Stored {
         if let Some(joined) = self.find_by_circle(topic).await? {
             return Ok(joined);
         }
+        // Nothing matches. If the name belongs to a private topic or a direct message, or did so in a database that was
+        // lost, give a remedy that fits that case.
         let failure = Failure::not_joined(topic);
         Err(
             match topic_names::reserved(self.book.as_ref(), topic).await? {
@@ -175,7 +182,8 @@ impl Stored {
         )
     }
 
-    /// The remedy for a private topic that is not joined: return with the owner key, or ask for an invite.
+    /// Returns the remedy for a private topic that is not joined: rejoin with the owner key if this device has it, or
+    /// else ask for an invite.
     async fn suggest_way_back(&self, topic: &TopicRef) -> Result<TopicRemedy, Failure> {
         let left = topic.resolve(self.list_left_topics().await?, |left| {
             (&left.name, &left.id)
@@ -202,6 +210,7 @@ impl Stored {
                 Some(meant) if meant.visibility == Visibility::Private => {
                     return Ok(JoinTarget::Private(meant));
                 }
+                // The safeguard is always on, except in simulations.
                 None if Safeguard::KeepNamesPrivate.is_on() => self.refuse_reserved(topic).await?,
                 _ => {}
             }
@@ -214,6 +223,9 @@ impl Stored {
         }
     }
 
+    /// Fails if a name is or may have been that of a private topic or a direct message.
+    ///
+    /// Joining the public topic of that name by mistake could make the user post private matters in public.
     async fn refuse_reserved(&self, topic: &TopicRef) -> Result<(), Failure> {
         let Some(reserved) = topic_names::reserved(self.book.as_ref(), topic).await? else {
             return Ok(());
@@ -254,7 +266,9 @@ impl Stored {
         Ok(all.filter_map(|(id, it)| Some((id, it.chosen?))).collect())
     }
 
-    /// Resolves the id of a circle topic, the moderated half of a public topic, to that joined public topic.
+    /// If `topic` is the id of a circle topic, returns the joined public topic to which that belongs.
+    ///
+    /// A circle topic is the second topic in which a moderated community keeps the posts of approved people.
     pub(crate) async fn find_by_circle(
         &self,
         topic: &TopicRef,
@@ -302,7 +316,7 @@ pub(crate) fn by_id(topic: TopicId) -> TopicRef {
     TopicRef::IdPrefix(topic.to_string())
 }
 
-/// Whether a reference names a circle topic by its id.
+/// Whether a reference is the id of `circle`, or a prefix of that id.
 pub(crate) fn names_circle(topic: &TopicRef, circle: TopicId) -> bool {
     matches!(topic, TopicRef::IdPrefix(digits) if circle.to_string().starts_with(digits.as_str()))
 }

@@ -3,6 +3,8 @@
 //! Each effect of the machine becomes a task, such as a connection or a job in the store, and the result of that task
 //! becomes its next input. The driver owns the connections and the tasks. Its loop waits only for the next input, so a
 //! slow relay or disk cannot hold it up, and it makes no decision of the protocol itself.
+//!
+//! A *parcel* is an encrypted Nostr event in which a device leaves its posts at a relay for members who are offline.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -27,10 +29,11 @@ use crate::{
     views::{Changed, NodeEvent},
 };
 
-/// Messages of relays that may wait, each up to 128 KiB. Beyond that, TCP makes the relays wait.
+/// The capacity of the channel for messages from relays, each up to 128 KiB. When it is full, TCP slows the relays
+/// down.
 const RECEIVED_CAPACITY: usize = 16;
 
-/// Messages that may wait for one relay: several times what a connection has under way.
+/// The capacity of the channel for messages to one relay: several times what a connection has outstanding.
 const OUTGOING_CAPACITY: usize = 256;
 
 /// What the use cases ask of the driver.
@@ -39,9 +42,11 @@ pub(super) enum Request {
     Choose(Vec<Choice>),
     /// Replaces the set of topics whose posts are held back because a lost device may be able to read them.
     Lost(BTreeSet<TopicId>),
+    /// Asks for the status of a topic's mailbox.
     Status(TopicId, oneshot::Sender<Option<Status>>),
-    /// Asks for a reply once this topic, or with `None` every topic, has read its relays and sent what it can.
+    /// Asks for a reply once the topic has read its relays and sent what it can. `None` stands for every topic.
     Flush(Option<TopicId>, oneshot::Sender<()>),
+    /// Retries the failed relays at once.
     TryAgain,
 }
 
@@ -58,20 +63,25 @@ pub(super) struct Driver {
     jobs: Jobs,
     relays: Arc<dyn NostrRelays>,
     requests: mpsc::Receiver<Request>,
-    /// Notified when a status has changed.
+    /// Notified when the status of a mailbox has changed, which may let a waiting direct message go on.
     has_news: Arc<Notify>,
     connections: BTreeMap<ConnectionId, (mpsc::Sender<ToRelay>, AbortHandle)>,
+    /// The channel on which the connection tasks report to the driver. `received` is its other end.
     to_driver: mpsc::Sender<Input>,
     received: mpsc::Receiver<Input>,
     tasks: JoinSet<Ended>,
     /// The running writes to the database. A flush waits for them.
     writes: JoinSet<()>,
+    /// The successes and failures of each relay, as they were last written to the database.
     saved: BTreeMap<RelayUrl, Outcome>,
     /// Whether the relays' latest outcomes still have to be stored. They wait for the running writes, so that an older
     /// outcome cannot overwrite a newer one.
     has_unsaved_outcomes: bool,
+    /// The topics whose posts are held back because a lost device may be able to read them.
     lost: BTreeSet<TopicId>,
+    /// The callers of `Request::Flush` who wait for their reply.
     flushes: Vec<(Option<TopicId>, oneshot::Sender<()>)>,
+    /// When the state machine needs its next `Input::Tick`.
     wakes_at: Option<Instant>,
 }
 
@@ -108,7 +118,7 @@ impl Driver {
             let wakes_at = self.wakes_at;
             tokio::select! {
                 biased;
-                // First, so that no parcel is sent for members who have just changed.
+                // Handle changes of membership first, so that no parcel is encrypted for a member who was just removed.
                 () = engine.changes().wait(), if !self.machine.is_empty() => self.take_changes(),
                 Some(request) = self.requests.recv() => self.on_request(request),
                 Some(ended) = self.tasks.join_next() => match ended {
@@ -129,6 +139,7 @@ impl Driver {
         }
     }
 
+    /// Passes the changes that the engine has collected to the state machine: of members, the network and new events.
     fn take_changes(&mut self) {
         let changes = self.jobs.engine.changes().take();
         for topic in changes.members {
@@ -177,7 +188,8 @@ impl Driver {
 
     /// Stores which topics a lost device may be able to read, and reloads those for which this has changed.
     ///
-    /// A removal in one topic can affect another topic, whose own log has not changed and so triggers no reload.
+    /// A device's removal in one topic can affect a second topic that the device is in. The second topic's membership
+    /// log has not changed, so nothing else would trigger its reload.
     fn set_lost(&mut self, lost: BTreeSet<TopicId>) {
         let changed = &self.lost ^ &lost;
         self.lost = lost;
@@ -186,6 +198,7 @@ impl Driver {
         }
     }
 
+    /// Answers the waiting flushes whose topics have nothing left to do, once all database writes have finished.
     fn answer_flushes(&mut self) {
         self.flushes.retain(|(_, reply)| !reply.is_closed());
         if self.flushes.is_empty() {
@@ -211,6 +224,7 @@ impl Driver {
         }
     }
 
+    /// Stores the relays' latest successes and failures if they have changed, or defers that while a write is running.
     fn save_outcomes(&mut self) {
         let outcomes = self.machine.outcomes();
         self.has_unsaved_outcomes = outcomes != self.saved && !self.writes.is_empty();
@@ -221,8 +235,10 @@ impl Driver {
         }
     }
 
+    /// Passes an input to the state machine, and carries out its effects.
     fn drive(&mut self, input: Input) {
         let now = self.jobs.ports.clock.now();
+        // A relay may report its time when it connects. The engine uses that to cross-check the system clock.
         if let Input::Connected(_, Some(date)) = &input {
             let ahead_ms = date.0.wrapping_sub(now.unix.0).cast_signed();
             self.jobs.engine.second_clock().record(ahead_ms, now);
@@ -281,6 +297,7 @@ impl Driver {
                     Ended::Input(Input::Sealed(id, sealing.await))
                 });
             }
+            // This device has finished with a relay that it no longer uses.
             Effect::Cleared(topic, url) => {
                 self.writes
                     .spawn(jobs.clone().forget_cleared(topic, url).in_current_span());
@@ -292,6 +309,8 @@ impl Driver {
                     async move { jobs.update_warnings(topic, |it| it.record_read(now)).await };
                 self.writes.spawn(recording.in_current_span());
             }
+            // These events have reached the mailbox or are no longer known to be there, so their delivery icons (dots)
+            // change.
             Effect::DotsChanged(topic, ids) => {
                 let announcing = jobs.clone().announce_dots(topic, ids).in_current_span();
                 self.tasks.spawn(async {
@@ -300,7 +319,8 @@ impl Driver {
                 });
             }
             Effect::StatusChanged => {
-                // `Changed::Names` makes screens read their topics again. Released clients know no event for mailboxes.
+                // `Changed::Names` makes screens read their topics again. It stands in for an event about mailboxes,
+                // which the front ends of older versions would not know.
                 jobs.engine.broadcast(NodeEvent::changed(Changed::Names));
                 self.has_news.notify_one();
                 self.save_outcomes();

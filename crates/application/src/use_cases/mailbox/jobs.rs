@@ -1,10 +1,11 @@
 //! The work that the mailbox's state machine needs done in the store, the topics and the profile's records.
 //!
-//! The `driver` runs each job as a task: open the parcels that were fetched from a relay, store their membership
+//! A *parcel* is an encrypted Nostr event in which a device leaves its events at a relay for members who are offline.
+//! The `driver` runs each job as a task: decrypt the parcels that were fetched from a relay, store their membership
 //! statements and events, or load this device's own events for sending.
 //!
-//! A load must never read the members before the events. Otherwise a post that was written after a removal could be
-//! sealed for the removed member. See [`Snapshot`].
+//! A load must never read the list of members before the events. Otherwise a post that was written after a removal
+//! could be encrypted for the removed member. See [`Snapshot`].
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -38,6 +39,7 @@ use crate::{
 pub(super) struct Jobs {
     pub(super) engine: Engine,
     pub(super) ports: Ports,
+    /// Says in which topics posts must be held back because of a lost device.
     pub(super) holds: Arc<MailboxHolds>,
     pub(super) talks: Talks,
 }
@@ -74,6 +76,7 @@ impl Jobs {
         })
     }
 
+    /// Verifies fetched parcels, and decrypts those that are meant for this device.
     async fn open(&self, group: GroupId, parcels: Vec<SignedEvent>) -> TopicInput {
         let key = self.address_key(group);
         let mut opened = Vec::new();
@@ -88,10 +91,12 @@ impl Jobs {
         TopicInput::Opened(opened)
     }
 
-    /// Merges the membership statements of fetched parcels into the topic's log.
+    /// Merges the membership statements of fetched parcels into the topic's membership log.
     ///
-    /// Two writers may remove each other, as a thief and his victim do. Their other events are then not taken, except a
-    /// notice that the topic was recreated, because one of the two may be the owner.
+    /// `writes` are the key-value writes in the same parcels, which are normally stored later by `take`. But two
+    /// devices may remove each other, as a stolen device and its owner's other device do, and `take` then gets no
+    /// events of either. One of the two may belong to the topic's owner. So one kind of their writes is stored here:
+    /// the announcement that the topic was replaced by a new one after a theft.
     async fn merge(
         &self,
         id: TopicId,
@@ -110,7 +115,9 @@ impl Jobs {
         Ok(())
     }
 
-    /// Stores the secrets, events and receipts of fetched parcels. The outcome names the events that were refused.
+    /// Stores the epoch secrets, events and delivery receipts of fetched parcels.
+    ///
+    /// The outcome lists the events that the topic has refused.
     async fn take(&self, id: TopicId, mail: Mail) -> Result<TopicInput, Failure> {
         let topic = self.engine.topic(&id).ok_or_else(Failure::closed)?;
         if !mail.secrets.is_empty() {
@@ -133,7 +140,10 @@ impl Jobs {
         Ok(TopicInput::Taken(BTreeSet::from_iter(refused)))
     }
 
-    /// Loads what the topic's parcels should hold, and for whom they are sealed. `held` are the events in them now.
+    /// Loads the events that this device's parcels of a topic should hold, and the members for whom they are encrypted.
+    ///
+    /// `held` are the events that the parcels hold now. It also returns the topics that a lost device may be able to
+    /// read.
     async fn load(
         &self,
         topic: TopicId,
@@ -149,13 +159,17 @@ impl Jobs {
         let mut events = store
             .own_events(topic, query(false, CHECKED_BYTES_MAX))
             .await?;
+        // The announcements that the topic was replaced after a theft are always sent, whoever wrote them.
         let mut notices = Box::pin(self.holds.list_notices(topic)).await?;
         events.retain(|event| !notices.contains(event));
+        // Small copies are scaled-down pictures inside events. They have a size limit of their own.
         let mut small_copies = store
             .own_events(topic, query(true, MAILBOX_BYTES_MAX))
             .await?;
         let orphans = self.find_orphans(topic, &small_copies).await?;
         small_copies.retain(|copy| !orphans.contains(&copy.id()));
+        // Of the events that the parcels hold but that were not loaded now, find those that were deleted or have
+        // expired, so that they are erased from the relays.
         let mut unwanted = held;
         for event in notices.iter().chain(&events).chain(&small_copies) {
             unwanted.remove(&event.id());
@@ -163,6 +177,8 @@ impl Jobs {
         let ended = &self.find_ended(topic, unwanted).await? | &orphans;
         events.append(&mut small_copies);
         let confirmed = self.find_confirmed(topic, &events).await?;
+        // List the messages that some member has not confirmed, so that the user can be warned if they are not in the
+        // mailbox.
         let messages = events
             .iter()
             .filter(|event| is_message(event) && !confirmed.contains(&event.id()));
@@ -176,6 +192,8 @@ impl Jobs {
             .await?;
         let newest = store.newest(topic, 1, None).await?.pop();
 
+        // Read the members only now, after the events (see the top of this file). Without statements, this call changes
+        // nothing.
         let members = self
             .engine
             .take_statements(topic, BTreeMap::new(), Vec::new())
@@ -183,6 +201,8 @@ impl Jobs {
         let lost = Box::pin(self.holds.find()).await?;
         let has_lost_device =
             lost.contains(&topic) || Box::pin(self.holds.is_recreated(topic)).await?;
+        // A thief may be able to decrypt the parcels, so hold back this device's events. Only its requests for a new
+        // member key still go out, because that key shuts the stolen device out.
         if has_lost_device {
             events.retain(is_warning);
         }
@@ -200,7 +220,7 @@ impl Jobs {
         Ok((snapshot, lost))
     }
 
-    /// Returns those of this device's events that all who were members when they were written have confirmed receiving.
+    /// Returns those of `events` whose receipt has been confirmed by everybody who was a member when they were written.
     ///
     /// In a direct message, the other person must confirm even what was written before they joined.
     async fn find_confirmed(
@@ -261,7 +281,8 @@ impl Jobs {
 
     /// Returns the small copies of pictures whose posts have been deleted or have expired.
     ///
-    /// A deletion by an earlier release names only the post, so its small copies would otherwise stay in the mailbox.
+    /// A small copy is a scaled-down picture in an event of its own. An older version deletes only the post, so its
+    /// small copies would otherwise stay in the mailbox.
     async fn find_orphans(
         &self,
         topic: TopicId,
@@ -290,6 +311,7 @@ impl Jobs {
         }
     }
 
+    /// Makes screens refresh the delivery state of these events, except small copies and invitations.
     async fn announce_states(&self, id: TopicId, events: Vec<EventId>) -> Result<(), Failure> {
         let Some(topic) = self.engine.topic(&id) else {
             return Ok(());
@@ -304,11 +326,15 @@ impl Jobs {
         Ok(())
     }
 
-    /// Updates the user's choices after this device has finished clearing its parcels of a topic from a relay.
+    /// Updates the stored choices once this device has finished with a relay that a topic no longer uses.
+    ///
+    /// It has either erased its parcels there, or deposited the news that the user has left the topic.
     pub(super) async fn forget_cleared(self, topic: TopicId, relay: RelayUrl) {
         let book = &self.ports.book;
         let forgetting = async {
             let stopped = self.engine.stopped(topic).await?;
+            // Keep the topic's other choices while it is joined, or while the user may move back to it from the topic
+            // that has replaced it.
             let is_kept =
                 book.joined_topic(topic).await?.is_some() || stopped == Some(Stopped::Moved);
             let forget = |choices: &mut Choices| {
@@ -351,7 +377,7 @@ impl Jobs {
     }
 }
 
-/// Whether the user would miss an event: a post, or a value that kukuri has not written by itself.
+/// Whether the user would miss an event: a post, or a key-value write that is not one of kukuri's own entries.
 fn is_message(event: &SignedEvent) -> bool {
     is_post(event.kind())
         || event

@@ -1,11 +1,12 @@
-//! Opens new direct messages through the mailbox, so that their two people need not be online at the same time.
+//! Sets up new direct messages through the mailbox, so that their two people need not be online at the same time.
 //!
 //! A direct message (a *talk*) begins as a request in a topic that both people share, and that request carries the
-//! first messages. This file finds the shared topics whose mailbox the other person reads, and `talks` takes the next
-//! step through them.
+//! first messages. It is *open* once it has become a private topic of both people. The mailbox is the set of Nostr
+//! relays at which a topic's events wait for offline members. This file finds the shared topics whose mailbox the other
+//! person reads, and `talks` sends the next step of the setup through those topics.
 //!
 //! Once the direct message is open, messages no longer travel with the request. So it must never be opened this way
-//! unless the other person uses one of its relays, or later messages would not reach them.
+//! unless the other person uses one of the direct message's own relays, or later messages would not reach them.
 
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
@@ -20,14 +21,16 @@ use crate::{
 
 /// The longest time between two passes while a direct message waits to open.
 ///
-/// Polling is needed, because no event says when a mailbox stops holding posts back for a lost device.
+/// Polling is needed because a mailbox holds posts back while a lost device could read them, and no event says when
+/// that ends.
 const RECHECK: Duration = Duration::from_secs(60);
 
 /// The result of one pass through the direct messages that wait to open.
 #[derive(Default)]
 pub(super) struct Pass {
-    /// Whether it has sent or taken anything.
+    /// Whether any direct message has advanced by a step.
     pub(super) has_changed: bool,
+    /// Whether any direct message was waiting to open.
     has_waiting: bool,
 }
 
@@ -37,7 +40,7 @@ impl Mailboxes {
         self.engine.notify_on_log_change(&changed);
         loop {
             if Box::pin(self.open_talks()).await.has_waiting {
-                // Either outcome is a reason for a pass.
+                // A change and the timeout are both reasons for another pass.
                 let _ = timeout(RECHECK, changed.notified()).await;
             } else {
                 changed.notified().await;
@@ -69,7 +72,7 @@ impl Mailboxes {
         pass
     }
 
-    /// Lists the topics whose mailbox `person` is seen to use at one of these relays.
+    /// Lists the topics in whose mailbox `person` is seen to take part at one of these relays.
     async fn list_ways(
         &self,
         choices: &Choices,

@@ -1,7 +1,8 @@
 //! Seals and opens *parcels*, the encrypted Nostr events in which a device leaves its posts at a relay.
 //!
-//! The contents are encrypted under a new random key. That key is sealed once for each device that may read them, in a
-//! *slot*. Writers and readers use their *address*, a key derived from the device key for this one topic.
+//! The contents are encrypted under a new random key. That key is in turn encrypted once for each device that may read
+//! them, and each such copy is a *slot*. Writers and readers use their *address*, a key derived from the device key for
+//! this one topic.
 
 use kukuri_domain::{
     SignedEvent,
@@ -12,7 +13,7 @@ use rand::seq::SliceRandom as _;
 
 use crate::ports::Identity;
 
-/// Seals a parcel under a new key, and signs it as `writer`. Returns `None` if the key fails.
+/// Encrypts a parcel under a new key, and signs it as `writer`. Returns `None` if encrypting or signing fails.
 pub(super) async fn seal_parcel(
     writer: &dyn Identity,
     unsealed: &UnsealedParcel,
@@ -24,6 +25,7 @@ pub(super) async fn seal_parcel(
         let sealed = writer.seal(&key.to_hex(), *reader).await;
         slots.push(Slot::from_nip44(&sealed.inspect_err(warn).ok()?)?);
     }
+    // Shuffle the slots, so that their order does not reveal whose they are.
     slots.shuffle(&mut rand::rng());
     let envelope = Envelope::seal(
         &unsealed.contents,
@@ -36,12 +38,15 @@ pub(super) async fn seal_parcel(
     signed.inspect_err(warn).ok()
 }
 
-/// Checks a parcel's signature, and opens it if a slot is for `reader`. Returns `None` if it is no genuine parcel.
+/// Checks a parcel's signature, and decrypts it if one of its slots is for `reader`.
+///
+/// Returns `None` if the event is not a validly signed parcel. A parcel for other readers has no `contents`.
 pub async fn open_parcel(reader: &dyn Identity, event: SignedEvent) -> Option<Parcel> {
     let label = ParcelLabel::of(&event)?;
     // A relay may send anything.
     let event = event.verify().ok()?;
     let writer = event.author();
+    // A parcel without slots is blank: nobody can decrypt it.
     let envelope = Envelope::decode(event.content()).filter(|it| !it.slots.is_empty());
     let mut contents = None;
     if let Some(envelope) = &envelope {

@@ -1,7 +1,11 @@
 //! The requests with which front ends show a topic's mailbox and add, replace or drop its Nostr relays.
 //!
-//! Each device has its own list of relays. Adding relays also writes a *proposal*, an entry of the topic, which the
+//! A mailbox is the set of relays at which a private topic's posts wait for members who are offline. Each device has
+//! its own list of relays. Adding relays also writes a *proposal*, an entry in the topic's key-value store, which the
 //! other members accept or decline here. A new relay must first pass the test in `trial`.
+//!
+//! In these functions, `by` is the signed-in browser that makes the request, if one does. Its changes are recorded so
+//! that the user can revert them.
 
 mod changing;
 
@@ -32,10 +36,12 @@ use crate::{
 struct Target {
     topic: TopicHandle,
     group: GroupId,
+    /// Whether the topic is a direct message.
     is_talk: bool,
 }
 
 impl Target {
+    /// Fails unless this device is currently a member of the topic.
     fn check_is_in(&self) -> Result<(), GroupError> {
         match self.topic.group().map(|group| group.standing()) {
             Some(Standing::In) => Ok(()),
@@ -87,6 +93,7 @@ impl Running {
         let used = choices.relays_of(id);
         let mut unfit = Vec::new();
         let added = if !typed.is_empty() {
+            // Check the limits on a copy first, so that no relay is contacted in vain.
             choices.clone().add(group, &typed)?;
             let new = Vec::from_iter(typed.iter().filter(|it| !used.contains(it)).cloned());
             if let Some(UnfitRelay { url, error }) =
@@ -164,6 +171,7 @@ impl Running {
         try_relays(mailboxes, &mailboxes.services.suggested).await
     }
 
+    /// Hides the current warnings about missed messages, and about the user's messages that are not in the mailbox.
     pub(crate) async fn dismiss_mailbox_warnings(
         &self,
         topic: &TopicRef,
@@ -180,7 +188,8 @@ impl Running {
 
     /// Accepts or declines the relays that a member has proposed.
     ///
-    /// `seen` are the relays that the user was shown, or empty. The request fails if the proposal no longer has them.
+    /// `seen` are the relays that the user was shown, and may be empty. The request fails if the proposal has changed
+    /// and no longer has all of them.
     pub(crate) async fn answer_proposal(
         &self,
         topic: &TopicRef,
@@ -223,6 +232,8 @@ impl Running {
                 choices.decline(group, &relays);
                 return Ok(());
             }
+            // Accepting only adds relays, so that a forged proposal cannot lead members away from those they use. Only
+            // simulations switch this safeguard off.
             if !Safeguard::AcceptOnlyAdds.is_on() {
                 choices.switch_off(group);
             }
@@ -232,7 +243,7 @@ impl Running {
         self.announce_mailbox(id).await
     }
 
-    /// Drops these relays, or without any switches the mailbox off.
+    /// Stops using the relays in `typed`. If that is empty, it switches the mailbox off and declines the proposal.
     pub(crate) async fn drop_relays(
         &self,
         topic: &TopicRef,
@@ -277,8 +288,10 @@ impl Running {
         self.stored.load_mailbox(id).await
     }
 
-    /// Waits for the small copies of pictures that are being made, and then until the parcels of a topic, or of all
-    /// topics, are sent.
+    /// Waits until this device has sent what it can to the relays of a topic, or of all topics if `topic` is `None`.
+    ///
+    /// It first waits for the scaled-down copies of pictures that are being made, since those go there too. Both waits
+    /// together take at most `patience`.
     pub(crate) async fn flush_parcels(&self, topic: Option<TopicId>, patience: Duration) {
         if let Some(mailboxes) = &self.stored.mailboxes {
             let began = tokio::time::Instant::now();
@@ -349,6 +362,7 @@ impl Stored {
             .iter()
             .find(|talk| talk.topic == id)
             .map(|talk| talk.person);
+        // The topic that the user's devices share, and their notes to themselves, have no other member.
         if name.is_of_devices() || with == Some(self.profile.author) {
             return Err(MailboxProblem::NoMailboxForOneself.into());
         }
@@ -356,7 +370,7 @@ impl Stored {
     }
 }
 
-/// Reads typed URLs, each once.
+/// Parses the URLs that the user typed, and removes duplicates.
 fn parse_relays(typed: &[String]) -> Result<Vec<RelayUrl>, MailboxProblem> {
     let mut seen = BTreeSet::new();
     let mut relays = Vec::new();
@@ -369,7 +383,7 @@ fn parse_relays(typed: &[String]) -> Result<Vec<RelayUrl>, MailboxProblem> {
     Ok(relays)
 }
 
-/// Tries relays side by side, and returns those that fail.
+/// Tests relays concurrently, and returns those that fail.
 async fn try_relays(
     mailboxes: &Mailboxes,
     relays: &[RelayUrl],
@@ -397,6 +411,8 @@ async fn find_fit_relays(
 ) -> Result<Vec<RelayUrl>, Failure> {
     let mut candidates = mailboxes.services.suggested.iter();
     let mut fit: Vec<RelayUrl> = Vec::new();
+    // Each round fills `fit` up with new candidates, tests those, and drops the ones that fail. The first `passed`
+    // relays have passed in earlier rounds.
     loop {
         let passed = fit.len();
         while fit.len() < count

@@ -1,7 +1,8 @@
 //! Tests whether a Nostr relay can serve as a mailbox, before any real message goes there.
 //!
-//! A throw-away key writes a *parcel* (the sealed event that holds messages) of the largest size and overwrites it. A
-//! second connection must then get back only the newer one. `protocol::mailbox::Trial` judges the relay's answers.
+//! A mailbox holds posts for offline members in *parcels*, encrypted events that their writer overwrites. So the test
+//! writes a parcel of the largest size under a throw-away key, and overwrites it. A second connection must then get
+//! back only the newer one. `protocol::mailbox::Trial` judges the relay's answers.
 
 use std::time::Duration;
 
@@ -33,7 +34,7 @@ impl Mailboxes {
         Ok(self.run_trial(url, &self.seal_trial().await?).await.err())
     }
 
-    /// Two parcels of the largest size under a throw-away key. The second overwrites the first.
+    /// Makes two parcels of the largest size under a throw-away key. The second is dated later, to overwrite the first.
     async fn seal_trial(&self) -> Result<[SignedEvent; 2], Failure> {
         let unsealed =
             || Failure::unexpected(std::io::Error::other("the key could not seal a parcel"));
@@ -48,6 +49,7 @@ impl Mailboxes {
                     expires_at: UnixMs(now.0 + PARCEL_LIFE_MS),
                 },
                 contents: Contents {
+                    // The dummy receipts and the repeated reader only bring the parcel to its largest size.
                     receipts: vec![
                         EventId([0; 32]);
                         PARCEL_EVENTS_BYTES_MAX / size_of::<EventId>()
@@ -66,6 +68,7 @@ impl Mailboxes {
         ])
     }
 
+    /// Writes the parcels over one connection, and reads them back over a second one.
     async fn run_trial(
         &self,
         url: &RelayUrl,

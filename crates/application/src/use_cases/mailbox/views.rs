@@ -1,4 +1,4 @@
-//! Builds what front ends show of a topic's mailbox.
+//! Builds what front ends show of a topic's mailbox, the Nostr relays at which its posts wait for offline members.
 //!
 //! That is the state of each Nostr relay, the warnings about messages that may not arrive, and the relays that another
 //! member has proposed. Without a running node, it shows what was last stored.
@@ -42,6 +42,7 @@ impl Stored {
         Ok(self.book.record(CHOICES).await?.unwrap_or_default())
     }
 
+    /// Builds the view of a mailbox from the user's choices, the live status and the stored results of each relay.
     async fn build_mailbox(
         &self,
         choices: &Choices,
@@ -61,6 +62,8 @@ impl Stored {
             None => Status::default(),
         };
         let mut saved = self.book.record(OUTCOMES).await?.unwrap_or_default();
+        // List the relays in use and those from which this device still has to erase its posts. The states given here
+        // apply only to relays without a live status, as when no node runs.
         let used = choice
             .relays()
             .into_iter()
@@ -76,6 +79,8 @@ impl Stored {
         }));
         for (url, state, outcome) in relays.iter().cloned() {
             let is_inherited = choice.is_inherited(&url);
+            // Offer to replace a relay only if it has failed for a week while another one worked, so that this device
+            // being offline does not count against it.
             let is_outlived = relays
                 .iter()
                 .any(|(.., other)| outcome.is_outlived_by(other));
@@ -94,16 +99,20 @@ impl Stored {
                     .map(|(error, at)| MailboxFailure { error, at }),
             });
         }
+        // `missing` are the members who have written to none of the relays, and is `None` until a relay was read.
         if let Some(people) = evidence.missing {
             let missing = view.missing.insert(Vec::new());
             for person in people {
                 missing.push(self.get_profile(person).await?.author);
             }
         }
+        // `unaware` are the members who write there, but do not encrypt for this device.
         for person in evidence.unaware {
             view.unaware.push(self.get_profile(person).await?.author);
         }
         let warnings = Warnings::load(self.book.as_ref(), self.engine.as_ref(), topic).await?;
+        // Warn of a period of possibly missed messages only if this device is a member and the topic has another
+        // device, which could have written some.
         if let Some(gap) = warnings.gap(self.now()).filter(|_| view.is_on()) {
             let has_others = |roster: Roster| roster.is_in && roster.state.places.len() > 1;
             view.gap = self
@@ -123,7 +132,10 @@ impl Stored {
         })
     }
 
-    /// Builds a view that has only a member's proposal of relays, if the user has not answered it or has declined it.
+    /// Builds a view that has only the relays that a member has proposed.
+    ///
+    /// They appear as `proposal` while the user has not answered some of them, and as `declined` if the user has
+    /// declined all. Otherwise the view is empty.
     async fn show_proposal(
         &self,
         choices: &Choices,
@@ -153,7 +165,7 @@ impl Stored {
         Ok(view)
     }
 
-    /// The proposal, if its author and the user are still members.
+    /// Returns the topic's proposal of relays, if both its author and the user are still members.
     pub(super) async fn find_members_proposal(
         &self,
         topic: TopicId,

@@ -1,8 +1,9 @@
 //! Tracks whether this device may have missed messages in a topic's mailbox, and which warnings the user has dismissed.
 //!
-//! Messages are sure to stay at a relay for only three weeks. A device that has neither read the mailbox nor synced
-//! with a member for longer may have missed some, and that period is its *gap*. A second warning counts the user's own
-//! unconfirmed messages that are *left out* of the mailbox, because they are too old or do not fit.
+//! The mailbox keeps messages at Nostr relays for members who are offline, but they are sure to stay there for only
+//! three weeks. A device that has neither read the mailbox nor synced with a member for longer may have missed some,
+//! and that period is its *gap*. A second warning counts the user's own messages that are *left out*: a member has not
+//! confirmed receiving them, but they are too old for the mailbox or do not fit into it.
 
 use std::collections::BTreeMap;
 
@@ -25,7 +26,7 @@ const STEP_MS: u64 = 60 * 60_000;
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Warnings {
-    /// When the topic was last read in its mailbox, or in sync with a member.
+    /// When this device was last up to date in the topic, by reading its mailbox or by syncing with a member.
     current_at: Option<UnixMs>,
     /// An earlier period from which messages may be missing.
     gap: Option<MailboxGap>,
@@ -52,7 +53,7 @@ impl Warnings {
         Ok(this)
     }
 
-    /// Stores the running topic's last sync with a member, and applies `change`. Returns whether the gap has changed.
+    /// Updates a topic's stored warnings with its last sync and with `change`. Returns whether the gap has changed.
     pub(super) async fn update(
         book: &dyn TopicBook,
         engine: &Engine,
@@ -77,9 +78,12 @@ impl Warnings {
             .map(drop)
     }
 
-    /// The period from which messages may be missing, even if the mailbox is read now.
+    /// Returns the period from which messages may be missing, even if the mailbox is read now.
+    ///
+    /// It runs from when this device was last up to date until three weeks ago, and is merged with an earlier gap.
     pub(super) fn gap(&self, now: UnixMs) -> Option<MailboxGap> {
         let to = UnixMs(now.0.saturating_sub(PARCEL_LIFE_MS_LEAST));
+        // The safeguard is always on, except in simulations.
         let from = self
             .current_at
             .filter(|at| *at < to && Safeguard::TellOfGaps.is_on());
@@ -98,11 +102,12 @@ impl Warnings {
             .count()
     }
 
-    /// Starts the clock for a mailbox that was never read, so that a gap is counted from its first use.
+    /// Sets `current_at` for a mailbox that was never read, so that a gap is counted from its first use.
     pub(super) fn begin(&mut self, now: UnixMs) {
         self.current_at.get_or_insert(now);
     }
 
+    /// Records that the mailbox was read. A gap up to now is stored first, because reading does not close it.
     pub(super) fn record_read(&mut self, now: UnixMs) {
         self.gap = self.gap(now);
         // A stored time in the future came from a wrong clock, so drop it.
@@ -110,6 +115,7 @@ impl Warnings {
         self.advance(now);
     }
 
+    /// Clears the gap, and hides the warning for the left-out messages that were written at the given times.
     pub(super) fn dismiss(&mut self, left_out: &[UnixMs], now: UnixMs) {
         self.gap = None;
         self.current_at = Some(now);
@@ -119,6 +125,7 @@ impl Warnings {
             .fold(self.dismissed_until, UnixMs::max);
     }
 
+    /// Records a sync with a member. That closes a gap which ended before it, since the sync brings what was missed.
     fn record_sync(&mut self, at: Option<UnixMs>) {
         if let Some(at) = at {
             self.gap.take_if(|gap| gap.to < at);
@@ -126,6 +133,7 @@ impl Warnings {
         }
     }
 
+    /// Moves `current_at` forward to `at`, if that is at least `STEP_MS` later.
     fn advance(&mut self, at: UnixMs) {
         if self
             .current_at

@@ -1,8 +1,12 @@
 //! Records what one signed-in browser has changed in one topic's mailbox, so that the user can revert it.
 //!
-//! Whoever holds a lost phone could add a relay of their own, or switch a mailbox off. So each changed value is kept
-//! twice: as it was before the browser's first change, and as its last change left it. A change counts only while the
-//! value is still the latter. Must never revert a value that somebody else has changed since.
+//! A mailbox is the set of Nostr relays at which a topic's posts wait for members who are offline. Whoever holds a lost
+//! phone could add a relay of their own, or switch a mailbox off. So each changed value is kept twice: as it was before
+//! the browser's first change, and as its last change left it. A change is shown and reverted only while the value is
+//! still what the browser left. Must never revert a value that somebody else has changed since.
+//!
+//! A direct message also *inherits* the relays of the private topics that its two people share, which are its
+//! *sources*.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,10 +19,13 @@ use crate::{catalogue::problems::MailboxProblem, views::MailboxChangeView};
 /// The changes of one browser to the mailbox of one topic.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MailboxChanges {
+    /// The group id of the topic.
     group: [u8; 32],
+    /// The relays that the browser has added, accepted, declined or dropped.
     relays: BTreeMap<RelayUrl, Change<Answer>>,
     /// For a direct message, the shared topics from which it had inherited each of these relays.
     sources: BTreeMap<RelayUrl, BTreeSet<TopicId>>,
+    /// The change of whether the mailbox is switched off.
     is_off: Option<Change<bool>>,
     /// The change of the relays that are proposed to other members. An empty list means no proposal.
     proposal: Option<Change<Vec<RelayUrl>>>,
@@ -41,8 +48,10 @@ enum Answer {
 }
 
 impl<T: PartialEq> Change<T> {
-    /// Merges a new change into the earlier one, if it starts where that ended. Returns `None` if the value is back at
-    /// its start.
+    /// Merges a new change into the earlier one if it starts where that one ended, and otherwise replaces the earlier
+    /// one.
+    ///
+    /// Returns `None` if the value is back at its start.
     fn join(earlier: Option<Self>, step: Self) -> Option<Self> {
         let earlier = earlier.filter(|earlier| earlier.to == step.from);
         let from = earlier.map_or(step.from, |earlier| earlier.from);
@@ -100,7 +109,7 @@ impl MailboxChanges {
         self.relays.is_empty() && self.is_off.is_none() && self.proposal.is_none()
     }
 
-    /// Adds a later step of the same browser.
+    /// Merges a later change by the same browser into these.
     pub(crate) fn append(&mut self, step: Self) {
         for (relay, change) in step.relays {
             let joined = Change::join(self.relays.remove(&relay), change);
@@ -129,7 +138,8 @@ impl MailboxChanges {
 
     /// Describes the changes that are still in effect, or returns `None` if there are none.
     ///
-    /// `proposed` is the user's own proposal of relays, and `None` if the present one is another member's.
+    /// `proposed` are the relays that the user currently proposes to the other members, or `None` if the topic's
+    /// proposal is another member's.
     pub(crate) fn to_view(
         &self,
         topic: TopicName,
@@ -146,11 +156,13 @@ impl MailboxChanges {
             match change.to {
                 Answer::Declined if was_used => dropped.push(relay.clone()),
                 Answer::Declined => declined.push(relay.clone()),
+                // The browser has undone a refusal. That adds the relay only if a direct message then inherited it.
                 Answer::Open if !used.contains(relay) => {}
                 Answer::Open | Answer::Chosen => added.extend([relay.clone()]),
             }
         }
         let was_off = self.find_earlier_switch(choices);
+        // If the browser has switched the mailbox on, the relays that were inherited as a result count as added too.
         if was_off == Some(true) {
             added.extend(choices.list_inherited(topic_id));
         }
@@ -168,10 +180,14 @@ impl MailboxChanges {
         })
     }
 
-    /// Restores each value that is still as the browser left it. Direct messages that inherit from the topic follow.
+    /// Restores each value that is still as the browser left it.
+    ///
+    /// Direct messages that inherit relays from this topic lose the relays that it loses.
     pub(crate) fn revert(&self, choices: &mut Choices) -> Result<(), MailboxProblem> {
         let group = self.group();
         let was_off = self.find_earlier_switch(choices);
+        // Work on a copy, so that nothing changes if the restored relays exceed a limit. Relays that had been chosen
+        // are added back last, after the others have been dropped.
         let mut reverted = choices.clone();
         let mut chosen = Vec::new();
         for (relay, change) in self.list_lasting(choices) {
@@ -186,8 +202,9 @@ impl MailboxChanges {
                 continue;
             }
             choice.declined.remove(relay);
-            // Restore by hand what a direct message had inherited from topics that were left since. The other topics
-            // pass the relay on again by themselves, if they still use it.
+            // The user had not answered for this relay, but a direct message may have inherited it. Sources that still
+            // have choices pass it on again by themselves. Those that the user has left since cannot, so restore their
+            // part here.
             let sources = self.sources.get(relay).into_iter().flatten();
             for left in sources.filter(|source| choices.get(**source).is_none()) {
                 choice.clearing.remove(relay);
@@ -198,6 +215,7 @@ impl MailboxChanges {
                     .insert(*left);
             }
         }
+        // The mailbox was off before, so also drop the relays that were inherited after the browser switched it on.
         if was_off == Some(true) {
             let inherited = reverted.list_inherited(self.topic());
             reverted.drop_relays(group, &inherited);
@@ -208,13 +226,13 @@ impl MailboxChanges {
         Ok(())
     }
 
-    /// The proposal that the browser has replaced, if `own` is still the one that it wrote.
+    /// Returns the proposal that the browser has replaced, if the current one, `own`, is still the one that it wrote.
     pub(crate) fn find_earlier_proposal(&self, own: &[RelayUrl]) -> Option<&[RelayUrl]> {
         let change = self.proposal.as_ref().filter(|change| change.to == own)?;
         Some(&change.from)
     }
 
-    /// Whether the mailbox was off, if the browser has switched it and it is still so.
+    /// Returns the value of `is_off` from before the browser changed it, or `None` if no such change is in effect.
     fn find_earlier_switch(&self, choices: &Choices) -> Option<bool> {
         let change = self.is_off.as_ref()?;
         (change.to == choices.is_off(self.topic())).then_some(change.from)
@@ -229,9 +247,10 @@ impl MailboxChanges {
 }
 
 impl Choices {
-    /// The user's answer to a relay of a topic.
+    /// Returns the user's answer to a relay of a topic.
     ///
-    /// After the topic was left, the relay still counts as chosen while a direct message has inherited it from there.
+    /// The choices of a topic are forgotten after the user leaves it. Its relay still counts as chosen as long as a
+    /// direct message has inherited it from there, so that the browser's change can still be reverted.
     fn answer_to(&self, topic: TopicId, relay: &RelayUrl) -> Answer {
         let mut sources = self.all().filter_map(|talk| talk.inherited.get(relay));
         match self.get(topic) {

@@ -28,7 +28,7 @@ impl Subject {
     }
 }
 
-/// Notices that wait for their turn.
+/// The notifications that wait to be shown, at most one for each subject.
 #[derive(Debug, Default)]
 pub struct Pacer {
     waiting: HashMap<Subject, (Instant, Notice)>,
@@ -36,7 +36,7 @@ pub struct Pacer {
 }
 
 impl Pacer {
-    /// Queues a notice. It absorbs a waiting one of the same subject.
+    /// Queues a notification. It replaces a waiting one of the same subject, which is then counted in `more`.
     pub fn push(&mut self, mut notice: Notice, now: Instant) {
         self.paused_until.retain(|_, until| *until > now);
         let subject = Subject::of(&notice);
@@ -62,7 +62,7 @@ impl Pacer {
         }
     }
 
-    /// Holds back the next notice of a subject that was shown just now.
+    /// Records that a notification was just shown, so that the next one of its subject waits.
     pub fn pause(&mut self, subject: Subject, now: Instant) {
         self.paused_until.insert(subject, now + PACE);
     }

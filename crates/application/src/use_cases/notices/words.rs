@@ -12,7 +12,7 @@ use crate::{
 /// Most characters of a name that are shown.
 const NAME_CHARS_MAX: usize = 40;
 
-/// Characters of the end of a key, as the page shows it.
+/// The number of characters from the end of a person's key that are shown beside a doubtful name, as on the page.
 const KEY_END_CHARS: usize = 4;
 
 /// The two lines of a notification.
@@ -25,7 +25,7 @@ pub struct NoticeText {
 }
 
 impl NoticeText {
-    /// Words a notice; `with_text` shows the start of its post.
+    /// Writes the text of a notification. With `with_text`, it includes the start of the post.
     pub fn of(notice: &Notice, language: Language, with_text: bool) -> Self {
         let author = author(notice, language);
         let topic = name(&notice.topic);
@@ -88,7 +88,7 @@ fn files(kinds: &[MediaKind], language: Language) -> Option<String> {
     })
 }
 
-/// What the author did.
+/// Describes what the author did, as the body of a notification that shows no text of a post.
 fn deed(kind: NoticeKind, topic: &str, language: Language) -> String {
     use {Language::*, NoticeKind::*};
     match (language, kind) {
@@ -125,7 +125,7 @@ fn deed(kind: NoticeKind, topic: &str, language: Language) -> String {
     }
 }
 
-/// A name on one line, without the marks that would reverse the words after it.
+/// Shortens a name, and removes control characters and the bidirectional marks that could reverse the text after it.
 fn name(text: &str) -> String {
     let is_bidi = |c: char| matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     let shown = text.chars().filter(|c| !c.is_control() && !is_bidi(*c));

@@ -36,6 +36,7 @@ impl Stored {
                 matches.insert(author, Some(name));
             }
         }
+        // The loop above finds only authors who have published a name. Add the others whose key has the prefix.
         if let Some(keys) = keys {
             for author in self.list_authors_in(&keys).await? {
                 matches.entry(author).or_insert(None);
@@ -48,7 +49,7 @@ impl Stored {
         Ok(matches.map(|(pubkey, name)| AuthorView { pubkey, name }))
     }
 
-    /// The authors in a key range who have posted in a joined topic, are muted, or own this profile.
+    /// Lists the authors in a key range who have posted in a joined topic or are muted, and the user if in the range.
     async fn list_authors_in(
         &self,
         keys: &RangeInclusive<AuthorId>,

@@ -45,6 +45,7 @@ impl Local {
         Ok(contacts)
     }
 
+    /// Returns for each author the mark that screens show if they are a stranger or share a name with somebody else.
     pub(crate) async fn mark_names(
         &self,
         authors: Vec<AuthorView>,
@@ -58,9 +59,11 @@ impl Local {
             names.extend(everybody.iter().cloned());
         }
         let mut namesakes = Namesakes::new(&stored.get_own_author().await?, &contacts, everybody);
+        // The roles in moderated public topics affect the marks too, so add each person with a role and their name.
         for (key, role) in communities.iter().flat_map(|it| it.circle.roles()) {
             let name = match names.get(&key) {
-                // The list of names is full, so a flood of profiles may have pushed this one out. Look it up.
+                // Only the newest `NAMES_MAX` names were read, so a flood of profiles may have pushed this one out.
+                // Look it up.
                 None if names.len() == NAMES_MAX as usize => stored.get_author(key).await?.name,
                 name => name.cloned(),
             };
@@ -69,7 +72,9 @@ impl Local {
         Ok(authors.iter().map(|it| namesakes.mark(it)).collect())
     }
 
-    /// The members of the user's private topics and direct messages. Without a node, the stored logs are read.
+    /// Lists the members of the user's private topics and direct messages.
+    ///
+    /// Without a running node, it reads the stored membership logs.
     async fn list_known_people(&self) -> Result<BTreeSet<AuthorId>, Failure> {
         let store = self.stored().store.as_ref();
         if let Some(node) = self.running() {

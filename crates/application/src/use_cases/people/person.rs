@@ -28,6 +28,7 @@ impl Running {
                 continue;
             }
             let is_in = self.is_in(&topic, author).await;
+            // Skip a topic that the user has left during this loop.
             if self.engine.skip_ended(is_in)? == Some(true) {
                 topics.push((topic.name(), topic.keys().id));
             }
@@ -35,6 +36,10 @@ impl Running {
         self.stored.build_person_view(author, topics).await
     }
 
+    /// Whether a person belongs to a topic.
+    ///
+    /// In a private topic, the membership log decides. In a public one, they do if they have posted or published their
+    /// name there, or are connected as a neighbour.
     async fn is_in(&self, topic: &TopicHandle, author: AuthorId) -> Result<bool, Failure> {
         if let Some(group) = topic.group() {
             let members = members::members(&group.roster().await?).members;

@@ -42,6 +42,7 @@ impl Local {
             (None, false) => store.unmute(author).await?,
         };
         if let Some(node) = self.running() {
+            // Have the change synced to the user's other devices.
             node.devices.changed();
         }
         Ok(has_changed)

@@ -22,9 +22,10 @@ use crate::{
     views::InboxItemView,
 };
 
-/// Page size and page limit of the search for mentions. The search also finds longer names that begin with the user's,
-/// so it could otherwise go through very many posts.
+/// The number of posts on one page of the search for mentions.
 const MENTIONS_PAGE: u32 = 100;
+/// The most pages that are searched. The search also finds longer names that begin with the user's, so without a limit
+/// it could go through very many posts.
 const MENTION_PAGES_MAX: u32 = 20;
 
 /// A request for a page of the inbox.
@@ -55,12 +56,14 @@ impl Local {
 }
 
 impl Running {
+    /// Marks inbox items as read on all of the user's devices: those in `ids`, and all that arrived up to `until`.
     pub(crate) async fn mark_inbox_read(
         &self,
         mut ids: Vec<String>,
         until: Option<UnixMs>,
         scope: Scope,
     ) -> Result<(), Failure> {
+        // News about moderated communities counts as read only by its id, never by its time, so add those ids.
         if let Some(until) = until {
             let news = self.stored.list_community_news().await?.into_iter();
             let read = news.filter(|item| item.is_new && item.at <= until);
@@ -74,6 +77,7 @@ impl Running {
         let topics = self.stored.list_joined().await?;
         let sources = self.stored.load_sources(&topics, scope).await?;
         let newest = self.stored.list_inbox(&topics, &sources, query).await?;
+        // The marks reach the user's other devices through the private topic that these share.
         let shared = self.find_devices_topic().await?;
         let writer = &self.devices.preferences;
         writer
@@ -83,6 +87,7 @@ impl Running {
 }
 
 impl Stored {
+    /// Lists the replies, reactions and mentions in these topics, newest first, without checking which are read.
     pub(crate) async fn list_inbox(
         &self,
         topics: &[JoinedTopic],
@@ -97,10 +102,13 @@ impl Stored {
         let replies = items.iter().map(|item| (item.topic, item.post.event.id()));
         let replies: BTreeSet<(TopicId, EventId)> = replies.collect();
         let mut mentions = self.list_mentions(ids, limit, before).await?;
+        // A reply that also mentions the user is listed once.
         mentions.retain(|item| !replies.contains(&(item.topic, item.post.event.id())));
         items.append(&mut mentions);
         items.sort_by_key(|item| Reverse((item.at, item.post.event.id())));
         items.truncate(limit as usize);
+        // Drop the posts that a moderator has hidden. A moderated topic stores its approved posts under a second id, so
+        // give each item the id of the topic that the user has joined.
         let view = |mut item: InboxItem| {
             let topic = showing(topics, sources, item.topic, item.post.event.id())?;
             item.topic = topic.id;
@@ -109,7 +117,7 @@ impl Stored {
         Ok(items.into_iter().filter_map(view).collect())
     }
 
-    /// Posts of others that mention this author: by name, or by `npub` as other clients do.
+    /// Finds other people's posts that mention the user: by `@name`, or by `npub` as other Nostr clients do.
     async fn list_mentions(
         &self,
         topics: Vec<TopicId>,
@@ -148,12 +156,14 @@ impl Stored {
                 }
             }
         }
+        // A post may have been found by both the name and the key.
         let mut seen = BTreeSet::new();
         items.retain(|item| seen.insert((item.topic, item.post.event.id())));
         Ok(items)
     }
 }
 
+/// Returns for each topic the id under which its shown posts are stored, which differs for a moderated topic.
 fn shown_ids(topics: &[JoinedTopic], sources: &BTreeMap<TopicId, Source>) -> Vec<TopicId> {
     let shown = |topic: &JoinedTopic| sources.get(&topic.id).map(Source::shown);
     topics.iter().filter_map(shown).collect()

@@ -1,7 +1,8 @@
 //! Stores changes to a topic's mailbox: the relays that this device uses, and those that it proposes to others.
 //!
-//! A signed-in browser can make such changes too, and the user can revert all that one browser did, for example after
-//! losing a phone. So every request that changes a mailbox writes through here, where a browser's change is recorded.
+//! A mailbox is the set of Nostr relays at which a topic's posts wait for members who are offline. A signed-in browser
+//! can change it too, and the user can revert all that one browser did, for example after losing a phone. So every
+//! request that changes a mailbox writes through here, where a browser's change is recorded.
 
 use kukuri_domain::{
     TopicRef,
@@ -52,7 +53,9 @@ impl Running {
         Ok(view)
     }
 
-    /// Changes the choices for a topic, and acts on them. `by` is the browser that asks, if one does.
+    /// Applies `change` to the stored choice of relays, and starts or stops using relays accordingly.
+    ///
+    /// `by` is the browser that asks for the change, if one does.
     pub(super) async fn change_choices(
         &self,
         by: Option<&BrowserId>,
@@ -61,6 +64,8 @@ impl Running {
     ) -> Result<(), Failure> {
         let mailboxes = self.mailboxes()?;
         let lock = self.lock_mailboxes().await;
+        // Run the change on a copy first to learn what it alters, since a browser's change is recorded before its
+        // commit.
         let before = self.stored.load_choices().await?;
         let mut after = before.clone();
         change(&mut after)?;
@@ -94,10 +99,11 @@ impl Running {
         self.make_step(by, step, commit).await
     }
 
-    /// Takes the relays that this device does not use out of the user's own proposal.
+    /// Removes from the topic's proposal the relays that this device does not use. Another member's proposal is left
+    /// alone.
     ///
-    /// If the present proposal was written by the browser whose changes are being `reverted`, it starts from the
-    /// proposal that the browser replaced.
+    /// If `reverted` holds a browser's changes that are being undone, and that browser wrote the current proposal, the
+    /// proposal that it replaced is restored and trimmed instead.
     pub(super) async fn trim_proposal(
         &self,
         by: Option<&BrowserId>,
@@ -126,8 +132,9 @@ impl Running {
 
     /// Commits one change, and keeps the record of what browsers have changed up to date.
     ///
-    /// A browser's change is recorded before the commit, so that it can always be reverted. Any other change takes the
-    /// values that it touches out of the browsers' records.
+    /// A browser's change is recorded before the commit, so that it can always be reverted. A change that the user
+    /// makes outside a browser removes the values that it touches from the browsers' records, so that no revert undoes
+    /// it.
     async fn make_step(
         &self,
         by: Option<&BrowserId>,
@@ -152,6 +159,7 @@ impl Running {
         Ok(())
     }
 
+    /// Takes the lock that serialises changes of mailboxes. Returns `None` if this node has no support for browsers.
     async fn lock_mailboxes(&self) -> Option<MutexGuard<'_, ()>> {
         Some(self.stored.browsers.as_ref()?.lock_mailboxes().await)
     }
