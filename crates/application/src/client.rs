@@ -236,6 +236,7 @@ impl Client {
             mailboxes: None,
             safety_words: Default::default(),
             founded_names: Default::default(),
+            joined: Default::default(),
         };
         Local::Stored(Arc::new(stored)).client()
     }

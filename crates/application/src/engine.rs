@@ -20,6 +20,7 @@ mod actor;
 mod addresses;
 mod attempts;
 mod audience;
+pub(crate) mod cache;
 pub(crate) mod changes;
 mod circle;
 mod closed;

@@ -1,5 +1,7 @@
 //! The port `TopicBook`: its queries, and its changes as handed to the writer.
 
+use std::sync::atomic::Ordering;
+
 use kukuri_domain::{PeerId, TopicId, TopicName, UnixMs, topic::Visibility};
 use kukuri_ports::{
     GroupChange, GroupSecretName, JoinedTopic, KnownPeer, PeerContact, RecordChanges, Records,
@@ -19,6 +21,11 @@ use crate::{
 
 #[async_trait::async_trait]
 impl TopicBook for Database {
+    fn revision(&self) -> Option<u64> {
+        let revision = self.revision.as_ref()?.load(Ordering::SeqCst);
+        (revision.is_multiple_of(2) && self.check_open().is_ok()).then_some(revision)
+    }
+
     async fn join(&self, topic: JoinedTopic) -> Result<(), StoreError> {
         let is_private = topic.visibility == Visibility::Private;
         self.write(Write::Join(topic)).await?;

@@ -5,7 +5,7 @@
 
 use std::{
     path::Path,
-    sync::{Arc, Mutex, OnceLock},
+    sync::{Arc, Mutex, OnceLock, atomic::AtomicU64},
 };
 
 use kukuri_domain::{AuthorId, TopicId, UnixMs};
@@ -58,6 +58,8 @@ pub struct Database {
     /// `None` for no ceiling.
     pub(crate) topic_bytes_max: Option<u64>,
     pub(crate) record_lock: tokio::sync::Mutex<()>,
+    /// The writer counts it up. A database that is open for reading only has none.
+    pub(crate) revision: Option<Arc<AtomicU64>>,
     readers: Readers,
     commits: Arc<TimeMeter>,
     write_access: Mutex<WriteAccess>,
@@ -120,6 +122,7 @@ impl Database {
         let entry_clocks: Arc<EntryClocks> = Arc::default();
         let limits: Arc<TopicLimits> = Arc::default();
         let commits: Arc<TimeMeter> = Arc::default();
+        let revision: Arc<AtomicU64> = Arc::default();
         let setup = writer::Setup {
             path: path.to_owned(),
             conn,
@@ -130,6 +133,7 @@ impl Database {
             ceiling,
             is_log_left,
             commits: commits.clone(),
+            revision: revision.clone(),
         };
         let (intake, ended) = writer::start(setup).map_err(file_error)?;
         Ok(Self {
@@ -141,6 +145,7 @@ impl Database {
             names_file: OnceLock::new(),
             record_lock: tokio::sync::Mutex::default(),
             topic_bytes_max: shown(ceiling),
+            revision: Some(revision),
             readers: Readers::new(path, true, &[]),
             commits,
             write_access: Mutex::new(WriteAccess::Open(intake)),
@@ -169,6 +174,7 @@ impl Database {
             record_lock: tokio::sync::Mutex::default(),
             topic_bytes_max: shown(ceiling),
             clock,
+            revision: None,
             readers,
             commits: Arc::default(),
             write_access: Mutex::new(WriteAccess::ReadOnly),

@@ -39,6 +39,7 @@ use std::{
     path::{Path, PathBuf},
     sync::{
         Arc,
+        atomic::{AtomicU64, Ordering},
         mpsc::{self, Receiver, RecvTimeoutError, Sender, TryRecvError},
     },
     thread,
@@ -52,7 +53,7 @@ use kukuri_domain::{
 use kukuri_ports::{
     BookChange, BookmarkRecord, Clock, Commit, Erased, FileChange, FileKey, ForgottenFile,
     GroupSecretName, JoinedTopic, Origin, PeerContact, PostState, Reading, RecordChanges,
-    StoreError, meters::TimeMeter,
+    StoreError, changes_revision, meters::TimeMeter,
 };
 use rusqlite::Connection;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
@@ -231,6 +232,16 @@ impl Write {
             Write::Group { forgotten, .. } => !forgotten.is_empty(),
             Write::Erase(_) => true,
             _ => false,
+        }
+    }
+
+    /// Whether it changes [`TopicBook::revision`](kukuri_ports::TopicBook::revision).
+    fn changes_revision(&self) -> bool {
+        match self {
+            Write::Commit { events, .. } => events.iter().any(changes_revision),
+            // A browser's journal is a record, and is written before each of its posts.
+            Write::Records(_) => false,
+            other => other.is_promised(),
         }
     }
 
@@ -459,6 +470,8 @@ pub(crate) struct Setup {
     pub(crate) is_log_left: bool,
     /// Takes the time of each group.
     pub(crate) commits: Arc<TimeMeter>,
+    /// The book's revision. It is odd while a group that changes it is being committed.
+    pub(crate) revision: Arc<AtomicU64>,
 }
 
 /// How long nothing must have come before the search index is brought forward. In the pauses of
@@ -508,6 +521,7 @@ pub(crate) fn panicked() -> StoreError {
 /// times it brings the search index forward and keeps topics to their ceiling.
 fn run(setup: Setup, jobs: &Receiver<Job>) -> Result<(), StoreError> {
     let commits = setup.commits.clone();
+    let revision = setup.revision.clone();
     let mut writer = Writer::new(setup);
     writer.resume_pending_work();
     while let Some(first) = writer.next(jobs) {
@@ -515,7 +529,10 @@ fn run(setup: Setup, jobs: &Receiver<Job>) -> Result<(), StoreError> {
         let events: usize = writes.iter().map(Write::events).sum();
         let (writes, replies) = writer.admit(writes, replies);
         let began = Instant::now();
+        let step = u64::from(writes.iter().any(Write::changes_revision));
+        revision.fetch_add(step, Ordering::SeqCst);
         let committed = writer.commit_group(&writes);
+        revision.fetch_add(step, Ordering::SeqCst);
         commits.record(began.elapsed());
         match committed {
             Ok(results) => {

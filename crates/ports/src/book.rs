@@ -3,7 +3,8 @@
 
 use async_trait::async_trait;
 use kukuri_domain::{
-    Epoch, PeerAddress, PeerId, TopicId, TopicKeys, TopicName, UnixMs, topic::Visibility,
+    Epoch, PeerAddress, PeerId, TopicId, TopicKeys, TopicName, UnixMs, VerifiedEvent,
+    topic::Visibility,
 };
 use tokio::sync::Mutex;
 
@@ -77,9 +78,26 @@ pub struct RememberedNames {
     pub has_gaps: bool,
 }
 
+/// Whether the commit of this event changes the [revision](TopicBook::revision): it writes one of kukuri's own keys.
+pub fn changes_revision(event: &VerifiedEvent) -> bool {
+    let entry = event.entry();
+    entry.is_some_and(|entry| entry.key.as_str().starts_with(".kukuri/"))
+}
+
 /// Topics and peers of one profile.
 #[async_trait]
 pub trait TopicBook: Send + Sync {
+    /// A number that tells a caller, without a read, whether what it has read earlier is still true.
+    ///
+    /// It changes when a topic is joined, left, renamed or erased, with each [`GroupChange`], when entries are
+    /// withdrawn or transferred, and with each commit that [`changes_revision`]. Other commits and receipts leave it
+    /// as it is. It need not change with the profile's records, or when a write that has lost its key is removed.
+    ///
+    /// It is `None` while nothing may be cached: such a change is under way, or another process may write.
+    fn revision(&self) -> Option<u64> {
+        None
+    }
+
     /// Records that the topic was joined. Joining again changes nothing. The name of a private topic is
     /// added to [`private_names`](Self::private_names).
     ///

@@ -35,7 +35,7 @@ use std::error::Error as StdError;
 use kukuri_domain::Now;
 
 pub use backup::{BackupContents, BackupGroup, BackupKey, KeyParams};
-pub use book::{JoinedTopic, KnownPeer, PeerContact, RememberedNames, TopicBook};
+pub use book::{JoinedTopic, KnownPeer, PeerContact, RememberedNames, TopicBook, changes_revision};
 pub use file_network::{AcceptedFileStream, FileNetwork, FileStream, FrameSender, Metering, Route};
 pub use file_store::{
     Cleaning, Examined, FileError, FileSource, FileStore, StagedFile, StoredFiles, UserFile,

@@ -48,7 +48,7 @@ use std::{
 };
 
 use kukuri_domain::{
-    AuthorId, EntryKey, EventId, Now, PeerId, TopicKeys, UnixMs,
+    AuthorId, EventId, Now, PeerId, SignedEvent, TopicKeys, UnixMs,
     circle::Circle,
     limits::{
         AUTHOR_EVENTS_BURST, AUTHOR_EVENTS_PER_SECOND, DELAYED_EVENTS_MAX, PEER_EVENTS_BURST,
@@ -184,7 +184,7 @@ pub struct Session {
     may_talk: bool,
 
     /// Writes to entries of the commit that is being looked at.
-    written: Vec<(EntryKey, EventId)>,
+    written: Vec<SignedEvent>,
     early: Early,
 
     /// What was written before is not kept here.

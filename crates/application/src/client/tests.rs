@@ -8,6 +8,7 @@ mod community;
 mod export;
 mod in_step;
 mod late;
+mod reads;
 mod resending;
 mod timer;
 

@@ -16,7 +16,7 @@ use std::{
 };
 
 use kukuri_domain::{
-    EntryKey, EventId, Now, PeerId, TopicKeys, UnixMs, VerifiedEvent,
+    Now, PeerId, SignedEvent, TopicKeys, UnixMs, VerifiedEvent,
     event::Verifier,
     peer::{ConnectionState, SourceKind},
 };
@@ -36,6 +36,7 @@ use self::intake::{Intake, Unverified};
 use super::{
     Ports,
     audience::Audience,
+    cache::{OWN_WRITES_KEPT_MS, OwnWrites},
     group_handle::{FromTopic, GroupLink},
     handle::{Command, Keeper, PostError, Snapshot, TopicHandle, Twin},
     listeners::Listeners,
@@ -50,7 +51,8 @@ use super::{
 use crate::{
     engine::{attempts::AttemptMeter, local::LocalEntries, reserve::DiskReserve},
     ports::{
-        Candidate, PeerEvent, PostState, Priority, StoreError, StoreTrouble, SyncRequest, TopicLink,
+        Candidate, Origin, PeerEvent, PostState, Priority, StoreError, StoreTrouble, SyncAnswer,
+        SyncRequest, TopicLink,
     },
     views::{Arrival, LimitsView, Standing, TopicEvent},
 };
@@ -146,8 +148,9 @@ pub(super) struct Actor {
     commits: watch::Sender<()>,
     verifier: Arc<Verifier>,
     /// Key-value writes that are stored, and have yet to be reported to the listeners.
-    written: Vec<(EntryKey, EventId)>,
+    written: Vec<SignedEvent>,
     is_showing_written: bool,
+    own_writes: OwnWrites,
     posts: HashMap<PostToken, oneshot::Sender<Result<PostState, PostError>>>,
     next_post: PostToken,
     store_error: Option<StoreError>,
@@ -200,6 +203,7 @@ impl Actor {
             last_own_at: Arc::new(last_own_at.into()),
             entry_writing: Arc::default(),
             audience: audience.clone(),
+            cache: Arc::default(),
             group: group.as_ref().map(|group| group.handle.clone()),
             twin: keeper.map_or_else(|| Twin::Circle(Arc::default()), Twin::Plain),
         };
@@ -239,6 +243,7 @@ impl Actor {
             verifier: Arc::default(),
             written: Vec::new(),
             is_showing_written: false,
+            own_writes: OwnWrites::default(),
             posts: HashMap::new(),
             next_post: 0,
             store_error: None,
@@ -471,7 +476,16 @@ impl Actor {
                 self.mend_entries();
                 let may_talk = self.session.is_allowed_to_talk();
                 // A request that is dropped is answered as "unavailable".
-                if !self.session.refuses(&incoming.request) {
+                if self.session.refuses(&incoming.request) {
+                    return;
+                }
+                if let SyncRequest::Get(ids) = &incoming.request
+                    && may_talk
+                    && let Some(events) = self.own_writes.get(self.ports.book.as_ref(), ids)
+                {
+                    // The peer may have hung up.
+                    let _ = incoming.reply.send(SyncAnswer::all(events));
+                } else {
                     self.tasks
                         .spawn(answer(self.ports.clone(), self.keys.id, incoming, may_talk));
                 }
@@ -558,11 +572,14 @@ impl Actor {
             Ok(Done::Stored {
                 commit,
                 events,
+                revision,
+                own_writes,
                 outcome,
             }) => {
                 self.intake.end_commit(events);
                 match outcome {
                     Ok(commits) => {
+                        self.keep_own_writes(revision, own_writes);
                         if self.group.is_some() {
                             let changes = &self.audience.changes;
                             changes.add(|changes| changes.events.extend([self.keys.id]));
@@ -615,6 +632,22 @@ impl Actor {
         }
     }
 
+    /// Keeps committed own writes for the members that will fetch them.
+    fn keep_own_writes(&mut self, revision: Option<u64>, mut events: Vec<VerifiedEvent>) {
+        // Nothing can end a write to an entry so soon after its time. A post can be deleted at any moment.
+        let now = self.ports.clock.now().unix;
+        events.retain(|event| {
+            event.entry().is_some() && event.order().at().is_within(OWN_WRITES_KEPT_MS, now)
+        });
+        if self.group.is_none() || events.is_empty() {
+            return;
+        }
+        if self.own_writes.is_empty() {
+            self.timers.start(Timer::OwnWrites, OWN_WRITES_KEPT_MS);
+        }
+        self.own_writes.add(revision, events);
+    }
+
     /// Logs a failed commit as an error only if it is the first in a row. On a full disk, every commit fails.
     fn log_not_stored(&self, error: &StoreError) {
         if self.session.stalled().is_none() {
@@ -630,6 +663,7 @@ impl Actor {
             match timer {
                 Timer::Session(timer) => self.tell_session(session::Input::Timer(timer)),
                 Timer::Discovery(timer) => self.tell_discovery(discovery::Input::Timer(timer)),
+                Timer::OwnWrites => self.own_writes = OwnWrites::default(),
             }
         }
     }
@@ -704,6 +738,11 @@ impl Actor {
                 let is_of_others = events.iter().any(|event| event.author() != own);
                 let reserve = self.reserve.clone().filter(|_| is_of_others);
                 let after = self.after_commit(commit, &events);
+                let revision = self.ports.book.revision();
+                let own_writes = match origin {
+                    Origin::Local => events.clone(),
+                    Origin::Peer => Vec::new(),
+                };
                 let committing = async move {
                     if let Some(reserve) = reserve
                         && reserve.check(0).await.is_err()
@@ -714,6 +753,8 @@ impl Actor {
                     Done::Stored {
                         commit,
                         events: events.len(),
+                        revision,
+                        own_writes,
                         outcome: store.commit(topic, events, origin).await,
                     }
                 };
@@ -905,9 +946,7 @@ impl Actor {
         if !self.is_showing_written && !self.written.is_empty() {
             self.is_showing_written = true;
             let written = std::mem::take(&mut self.written);
-            let ports = self.ports.clone();
-            let topic = self.keys.id;
-            self.tasks.spawn(show_entries(ports, topic, written));
+            self.tasks.spawn(show_entries(self.handle.clone(), written));
         }
     }
 

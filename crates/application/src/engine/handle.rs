@@ -28,7 +28,8 @@ use thiserror::Error;
 use tokio::sync::{Mutex, Notify, mpsc, oneshot, watch};
 
 use super::{
-    Ports, audience::Audience, closed::TopicClosed, group_handle::GroupHandle, listeners::Listeners,
+    Ports, audience::Audience, cache::TopicCache, closed::TopicClosed, group_handle::GroupHandle,
+    listeners::Listeners,
 };
 use crate::{
     ports::{IdentityError, PostState, StoreError, circles::CircleWriters},
@@ -172,6 +173,7 @@ pub struct TopicHandle {
     /// Held while entries or small copies are written, and while events are deleted or sent again.
     pub(super) entry_writing: Arc<Mutex<()>>,
     pub(super) audience: Arc<Audience>,
+    pub(crate) cache: Arc<TopicCache>,
     /// Who belongs to a private topic.
     pub(super) group: Option<GroupHandle>,
     pub(super) twin: Twin,

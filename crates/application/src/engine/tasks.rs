@@ -3,12 +3,16 @@
 //! Each task calls a port, with a timeout where a peer is involved, and returns a [`Done`], which the actor passes to
 //! the session, to discovery or to the listeners. A task must never decide anything about a protocol.
 
-use std::{collections::BTreeSet, sync::Arc, time::Duration};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+    time::Duration,
+};
 
 use bytes::Bytes;
 use futures_util::StreamExt as _;
 use kukuri_domain::{
-    AuthorId, EntryKey, EventId, EventOrder, PeerId, SignedEvent, TopicId, TopicKeys, UnixMs,
+    AuthorId, EventId, EventOrder, PeerId, SignedEvent, TopicId, TopicKeys, UnixMs, VerifiedEvent,
     event::{Draft, Meaning},
     limits::{EVENT_FUTURE_MS_MAX, IDS_PER_REQUEST_MAX, SYNC_ANSWER_BYTES_MAX},
     peer::SourceKind,
@@ -23,13 +27,13 @@ use tokio::{
     time::{sleep, timeout},
 };
 
-use super::{Ports, audience::Audience};
+use super::{Ports, audience::Audience, handle::TopicHandle};
 use crate::{
     engine::{local::LocalEntries, requests::Taken},
     ports::{
-        Candidate, Commit, EventLog, IncomingSync, NetworkError, PeerContact, PeerSource, Query,
-        Reason, ReconcileError, SourceError, StoreError, StoredEvent, SyncAnswer, SyncRequest,
-        Timeline, TopicBook, TopicLink,
+        Candidate, Commit, EventLog, IncomingSync, NetworkError, PeerContact, PeerSource,
+        PostState, Query, Reason, ReconcileError, SourceError, StoreError, StoredEntry,
+        StoredEvent, SyncAnswer, SyncRequest, Timeline, TopicBook, TopicLink,
     },
     views::{AuthorView, Changed, EntryView, NodeEvent, TopicEvent},
 };
@@ -59,6 +63,10 @@ pub(super) enum Done {
     Stored {
         commit: session::CommitToken,
         events: usize,
+        /// The book's revision when the commit began.
+        revision: Option<u64>,
+        /// The events, if they were written on this device.
+        own_writes: Vec<VerifiedEvent>,
         outcome: Result<Vec<Commit>, StoreError>,
     },
     /// Events of others were not stored, because the disk is below its reserve.
@@ -571,21 +579,48 @@ pub(super) async fn show_taken_back(
     }
 }
 
-/// Reports those of the writes that are still the current value of their key.
-pub(super) async fn show_entries(
-    ports: Ports,
-    topic: TopicId,
-    written: Vec<(EntryKey, EventId)>,
-) -> Done {
-    let keys = written.iter().map(|(key, _)| key.clone()).collect();
-    let current = ports.store.entries_of(topic, keys).await;
-    let current = current.unwrap_or_else(none_of);
-    let now = ports.clock.now().unix;
-    let ids: BTreeSet<EventId> = written.into_iter().map(|(_, id)| id).collect();
-    let counting = current.into_iter();
-    let counting = counting.filter(|stored| ids.contains(&stored.event.id()));
-    let entries = counting.filter_map(|stored| EntryView::counting(stored, now));
+/// Makes an event for the listeners of each new write that wins its key.
+pub(super) async fn show_entries(topic: TopicHandle, written: Vec<SignedEvent>) -> Done {
+    let winners = find_winners(&topic, &written).await.unwrap_or_else(none_of);
+    let now = topic.ports.clock.now().unix;
+    let entries = winners.into_iter();
+    let entries = entries.filter_map(|stored| EntryView::counting(stored, now));
     Done::Entries(entries.map(|entry| TopicEvent::Entry { entry }).collect())
+}
+
+/// Those of the new writes that win their keys. Usually they are later than all earlier writes of the topic, and so
+/// can lose only to each other. The store is asked only if they are not.
+async fn find_winners(
+    topic: &TopicHandle,
+    written: &[SignedEvent],
+) -> Result<Vec<StoredEntry>, StoreError> {
+    let Ports { store, book, .. } = &topic.ports;
+    let id = topic.keys.id;
+    let shown_clock = &topic.cache.shown_clock;
+    let earlier = shown_clock.get(book.as_ref(), || store.entry_clock(id));
+    let earlier = earlier.await?;
+    let mut writes = Vec::from_iter(written.iter().filter_map(|it| Some((it.entry()?, it))));
+    writes.sort_by_key(|(entry, _)| entry.rank);
+    let are_later = writes.iter().all(|(entry, _)| entry.rank.clock > earlier);
+    let mut greatest = BTreeMap::new();
+    for (entry, event) in writes {
+        shown_clock.update(|clock| *clock = entry.rank.clock.max(*clock));
+        greatest.insert(entry.key, event);
+    }
+    if !are_later {
+        let ids = BTreeSet::from_iter(written.iter().map(SignedEvent::id));
+        let mut winners = store.entries_of(id, greatest.into_keys().collect()).await?;
+        winners.retain(|stored| ids.contains(&stored.event.id()));
+        return Ok(winners);
+    }
+    let received_at = topic.ports.clock.now().unix;
+    let winners = greatest.into_values().map(|event| StoredEntry {
+        name: topic.audience.named(event.author()).name,
+        event: event.clone(),
+        received_at,
+        state: PostState::default(),
+    });
+    Ok(winners.collect())
 }
 
 /// Logs a failed read and returns an empty list. The session waits for an answer even if the database gives none.

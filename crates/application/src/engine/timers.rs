@@ -18,11 +18,13 @@ const TOGETHER_MS: u64 = 200;
 /// The instant from which those intervals are counted.
 static BEGINNING: LazyLock<Instant> = LazyLock::new(Instant::now);
 
-/// A timer of either machine.
+/// A timer of either machine, or of the actor itself.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) enum Timer {
     Session(session::Timer),
     Discovery(discovery::Timer),
+    /// The own writes that are kept in memory are dropped.
+    OwnWrites,
 }
 
 #[derive(Debug, Default)]
@@ -40,8 +42,8 @@ impl Timers {
 
     /// Cancels the timers of discovery.
     pub(super) fn end_discovery(&mut self) {
-        let is_sessions = |timer: &Timer| matches!(timer, Timer::Session(_));
-        self.due.retain(|timer, _| is_sessions(timer));
+        self.due
+            .retain(|timer, _| !matches!(timer, Timer::Discovery(_)));
     }
 
     /// When the next one fires.

@@ -21,10 +21,10 @@ use self::{founded_names::FoundedNames, safety_words::SafetyWordsCache};
 use crate::{
     Failure,
     catalogue::problems::{AttachmentProblem, OperationProblem},
-    engine::{Engine, Ports},
+    engine::{Engine, Ports, cache::Cached},
     ports::{
-        Clock, EventStore, FileNetwork, KeyStore, Metering, PairingLink, PeerSource, SecretVault,
-        TopicBook, TopicNetwork,
+        Clock, EventStore, FileNetwork, JoinedTopic, KeyStore, Metering, PairingLink, PeerSource,
+        SecretVault, TopicBook, TopicNetwork,
     },
     use_cases::{
         backup::{Archives, AutoBackups, Schedule},
@@ -136,6 +136,8 @@ pub(crate) struct Stored {
     pub(crate) mailboxes: Option<Mailboxes>,
     pub(crate) safety_words: SafetyWordsCache,
     pub(crate) founded_names: FoundedNames,
+    /// The joined topics. Each request that names a topic looks it up in them.
+    pub(crate) joined: Cached<Vec<JoinedTopic>>,
 }
 
 impl Local {
@@ -283,6 +285,7 @@ impl Running {
                 mailboxes,
                 safety_words: Default::default(),
                 founded_names: Default::default(),
+                joined: Default::default(),
             },
             engine,
             network: ports.network.clone(),

@@ -43,6 +43,7 @@ fn setup(path: PathBuf, conn: Connection) -> Setup {
         ceiling: None,
         is_log_left: false,
         commits: Arc::default(),
+        revision: Arc::default(),
     }
 }
 

@@ -53,11 +53,12 @@ fn served_at(clock: Arc<dyn Clock>) -> Served {
     let folder = tempfile::tempdir().expect("a temporary folder");
     let home = home_in(&folder.path().join("home"));
     let lock = ProfileLock::take(&home, "test", Duration::ZERO).expect("free");
+    let store = Arc::new(MemoryStore::new(clock.clone()));
     let mut node = Node::start(Parts {
         services: Default::default(),
         ports: engine::Ports {
-            store: Arc::new(MemoryStore::new(clock.clone())),
-            book: Arc::new(MemoryBook::default()),
+            book: Arc::new(MemoryBook::beside(store.clone())),
+            store,
             network: Hub::new().network(PeerId([7; 32])),
             sources: Vec::new(),
             identity: Arc::new(FakeIdentity::from_seed(7)),

@@ -141,6 +141,12 @@ impl MemoryBook {
         self.state.lock().expect("no holder of the lock panics")
     }
 
+    #[track_caller]
+    fn readable(&self) -> MutexGuard<'_, State> {
+        self.store.count_read();
+        self.state()
+    }
+
     /// The state for a write that does not go to the store.
     fn writable(&self) -> Result<MutexGuard<'_, State>, StoreError> {
         self.store.count_write()?;
@@ -165,13 +171,20 @@ fn rank(peer: &Remembered) -> (Reverse<i32>, Reverse<Option<UnixMs>>, PeerId) {
 
 #[async_trait]
 impl TopicBook for MemoryBook {
+    fn revision(&self) -> Option<u64> {
+        self.store.revision()
+    }
+
     async fn join(&self, topic: JoinedTopic) -> Result<(), StoreError> {
-        self.writable()?.join(topic, &self.store);
+        let mut state = self.writable()?;
+        self.store.change_revision();
+        state.join(topic, &self.store);
         Ok(())
     }
 
     async fn name_private(&self, topic: TopicId, name: TopicName) -> Result<(), StoreError> {
         let mut state = self.writable()?;
+        self.store.change_revision();
         let is_meant = |t: &&mut JoinedTopic| t.id == topic && t.visibility == Visibility::Private;
         if let Some(joined) = state.topics.iter_mut().find(is_meant) {
             joined.name = name.clone();
@@ -181,21 +194,23 @@ impl TopicBook for MemoryBook {
     }
 
     async fn private_names(&self) -> Result<Vec<(TopicId, TopicName)>, StoreError> {
-        Ok(self.state().private_names.clone())
+        Ok(self.readable().private_names.clone())
     }
 
     async fn leave(&self, topic: TopicId) -> Result<bool, StoreError> {
-        Ok(self.writable()?.leave(topic))
+        let mut state = self.writable()?;
+        self.store.change_revision();
+        Ok(state.leave(topic))
     }
 
     async fn joined_topic(&self, topic: TopicId) -> Result<Option<JoinedTopic>, StoreError> {
-        let state = self.state();
+        let state = self.readable();
         let joined = state.topics.iter().find(|joined| joined.id == topic);
         Ok(joined.cloned())
     }
 
     async fn list_joined(&self) -> Result<Vec<JoinedTopic>, StoreError> {
-        let mut state = self.state();
+        let mut state = self.readable();
         state.listed += 1;
         let mut topics = state.topics.clone();
         topics.sort_by(|a, b| (&a.name, a.id).cmp(&(&b.name, b.id)));
@@ -264,7 +279,7 @@ impl TopicBook for MemoryBook {
     }
 
     async fn known_peers(&self, topic: TopicId, limit: u32) -> Result<Vec<KnownPeer>, StoreError> {
-        let state = self.state();
+        let state = self.readable();
         let peers = state.peers.get(&topic).into_iter().flatten();
         Ok(peers
             .take(limit as usize)
@@ -284,7 +299,7 @@ impl TopicBook for MemoryBook {
     }
 
     async fn dht_nodes(&self) -> Result<Vec<String>, StoreError> {
-        Ok(self.state().dht_nodes.clone())
+        Ok(self.readable().dht_nodes.clone())
     }
 
     async fn change_group(&self, change: GroupChange) -> Result<bool, StoreError> {
@@ -336,15 +351,15 @@ impl TopicBook for MemoryBook {
     }
 
     async fn groups(&self) -> Result<Vec<StoredGroup>, StoreError> {
-        Ok(self.state().groups.values().cloned().collect())
+        Ok(self.readable().groups.values().cloned().collect())
     }
 
     async fn group(&self, topic: TopicId) -> Result<Option<StoredGroup>, StoreError> {
-        Ok(self.state().groups.get(&topic).cloned())
+        Ok(self.readable().groups.get(&topic).cloned())
     }
 
     async fn secret_names(&self, topic: TopicId) -> Result<Vec<GroupSecretName>, StoreError> {
-        let state = self.state();
+        let state = self.readable();
         let secrets = state.groups.get(&topic).into_iter();
         let secrets = secrets.flat_map(|group| &group.secrets);
         let mut names: Vec<_> = secrets.map(|secret| secret.name).collect();
@@ -353,17 +368,17 @@ impl TopicBook for MemoryBook {
     }
 
     async fn group_records(&self, topic: TopicId) -> Result<Records, StoreError> {
-        let state = self.state();
+        let state = self.readable();
         let records = state.groups.get(&topic).map(|group| group.records.clone());
         Ok(records.unwrap_or_default())
     }
 
     async fn record_bytes(&self, name: &str) -> Result<Option<Vec<u8>>, StoreError> {
-        Ok(self.state().records.get(name).cloned())
+        Ok(self.readable().records.get(name).cloned())
     }
 
     async fn list_records(&self, prefix: &str) -> Result<Records, StoreError> {
-        let mut records = self.state().records.clone();
+        let mut records = self.readable().records.clone();
         records.retain(|name, _| name.starts_with(prefix));
         Ok(records)
     }

@@ -17,6 +17,7 @@ mod timeline;
 
 use std::{
     collections::{BTreeMap, BTreeSet, HashMap},
+    panic::Location,
     sync::{
         Arc, Mutex, MutexGuard,
         atomic::{AtomicU64, Ordering},
@@ -92,6 +93,10 @@ struct State {
     /// Writes that still succeed before a crash.
     writes_until_crash: Option<usize>,
     has_crashed: bool,
+    /// See [`crate::TopicBook::revision`].
+    revision: u64,
+    /// The number of reads by each line of the fakes.
+    reads: BTreeMap<&'static Location<'static>, usize>,
 }
 
 impl State {
@@ -369,6 +374,29 @@ impl MemoryStore {
         self.state().has_crashed
     }
 
+    /// The reads of this store and of the book beside it since the last call. It names each by its line in the fakes.
+    pub fn take_reads(&self) -> Vec<String> {
+        let reads = std::mem::take(&mut self.state().reads).into_iter();
+        reads
+            .flat_map(|(line, count)| vec![line.to_string(); count])
+            .collect()
+    }
+
+    #[track_caller]
+    pub(super) fn count_read(&self) {
+        *self.lock().reads.entry(Location::caller()).or_default() += 1;
+    }
+
+    pub(super) fn revision(&self) -> Option<u64> {
+        let state = self.lock();
+        (!state.is_closed).then_some(state.revision)
+    }
+
+    /// The book beside it calls this while it holds its own lock, so that nobody reads the book before the change.
+    pub(super) fn change_revision(&self) {
+        self.lock().revision += 1;
+    }
+
     /// Counts a write of the book beside it.
     pub(super) fn count_write(&self) -> Result<(), StoreError> {
         self.state().count_write()
@@ -430,7 +458,9 @@ impl MemoryStore {
         statements: Vec<VerifiedEvent>,
     ) -> Result<bool, StoreError> {
         let received_at = self.clock.now().unix;
-        self.write(change.group.local_id(), |t| {
+        self.write_all(|state| {
+            state.revision += 1;
+            let t = state.topics.entry(change.group.local_id()).or_default();
             t.is_private = true;
             for statement in statements {
                 t.put(statement, Origin::Peer, received_at);
@@ -449,20 +479,26 @@ impl MemoryStore {
     /// Deletes all events of a topic, with its read mark and bookmarks.
     pub(super) fn erase(&self, topic: TopicId) -> Result<(), StoreError> {
         self.write_all(|state| {
+            state.revision += 1;
             state
                 .topics
                 .retain(|id, _| ![topic, topic.aside()].contains(id));
         })
     }
 
+    fn lock(&self) -> MutexGuard<'_, State> {
+        self.state.lock().expect("no holder of the lock panics")
+    }
+
     fn state(&self) -> MutexGuard<'_, State> {
-        let mut state = self.state.lock().expect("no holder of the lock panics");
+        let mut state = self.lock();
         state.now = self.clock.now().unix;
         let now = state.now;
         state.topics.values_mut().for_each(|topic| topic.now = now);
         state
     }
 
+    #[track_caller]
     fn read<T: Default>(
         &self,
         topic: TopicId,
@@ -471,7 +507,14 @@ impl MemoryStore {
         self.read_all(|state| state.topics.get(&topic).map(read).unwrap_or_default())
     }
 
+    #[track_caller]
     fn read_all<T>(&self, read: impl FnOnce(&State) -> T) -> Result<T, StoreError> {
+        self.count_read();
+        self.look(read)
+    }
+
+    /// A read that is not counted, because the adapter answers it from memory.
+    fn look<T>(&self, read: impl FnOnce(&State) -> T) -> Result<T, StoreError> {
         let state = self.state();
         if state.is_closed {
             Err(StoreError::Closed)

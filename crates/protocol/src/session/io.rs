@@ -372,7 +372,7 @@ pub enum Effect {
     /// Tell the listeners which posts changed, if any of these were reactions to them.
     ShowTakenBack(Vec<EventId>),
     /// Tell the listeners of those of these writes that count.
-    ShowEntries(Vec<(EntryKey, EventId)>),
+    ShowEntries(Vec<SignedEvent>),
     /// Write once more what this author wrote to the key at `since` or later, if this write took its
     /// place: it was made before that, by a clock that was ahead.
     Uphold {

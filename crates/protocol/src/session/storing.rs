@@ -225,10 +225,10 @@ impl Session {
                 let author = event.author();
                 self.push(Effect::ShowProfile(author));
             }
-            // Whether it counts the store knows; it is asked once for the whole commit.
+            // The engine finds out whether it wins its key, once for the whole commit.
             Meaning::Entry(entry) => {
                 self.came_in_time(&entry.key, event.id());
-                self.written.push((entry.key, event.id()));
+                self.written.push(event.clone());
             }
             Meaning::Invitation(_) => self.push(Effect::OpenInvitation(event)),
             Meaning::Other if event.kind() == KEY_REQUEST_KIND => {

@@ -149,7 +149,9 @@ impl Stored {
 
     /// The joined topics, sorted by name.
     pub(crate) async fn list_joined(&self) -> Result<Vec<JoinedTopic>, Failure> {
-        Ok(topic_names::list_joined(self.book.as_ref()).await?)
+        let book = self.book.as_ref();
+        let read = || topic_names::list_joined(book);
+        Ok(self.joined.get(book, read).await?)
     }
 
     /// Resolves `topic` among the joined topics.

@@ -123,6 +123,12 @@ impl Notices<'_> {
             .collect())
     }
 
+    /// Whether any offer or notice says that a topic was recreated, dismissed or not.
+    pub(crate) async fn has_claims(&self, topic: TopicId) -> Result<bool, StoreError> {
+        let offers = self.list_offers().await?;
+        Ok(!self.claims_on(topic, &offers).await?.is_empty())
+    }
+
     /// Whether anybody has written an offer into a topic. This is a quick check before the slower `list_offers`.
     pub(crate) async fn has_offer(&self, topic: TopicId) -> Result<bool, StoreError> {
         Ok(!self

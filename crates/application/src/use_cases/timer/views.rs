@@ -23,8 +23,11 @@ impl Stored {
         if topic.group().is_none() {
             return Ok(None);
         }
-        let write = self.find_timer_write(topic.keys().id).await?;
-        Ok(write.as_ref().and_then(timer_of))
+        let read = || async {
+            let write = self.find_timer_write(topic.keys().id).await?;
+            Ok(write.as_ref().and_then(timer_of))
+        };
+        topic.cache.timer.get(self.book.as_ref(), read).await
     }
 
     /// Like `find_timer`, but fails if the timer is not the one that the user was shown. `shown_ms` is 0 if they saw

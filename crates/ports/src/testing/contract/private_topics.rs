@@ -5,6 +5,7 @@
 
 mod erasing;
 mod records;
+mod revision;
 
 use std::{collections::BTreeSet, future::Future, ops::Deref};
 
@@ -67,6 +68,8 @@ where
     records::a_change_joins_and_leaves_or_does_nothing(&*book).await;
     let (store, book) = make().await;
     erasing::only_the_name_of_an_erased_topic_stays(&*store, &*book).await;
+    let (store, book) = make().await;
+    revision::the_revision_changes_with_all_that_is_cached(&*store, &*book).await;
 }
 
 /// The statement that founds a private topic, and the topic.

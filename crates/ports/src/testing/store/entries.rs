@@ -101,7 +101,7 @@ impl EntryStore for MemoryStore {
     }
 
     async fn entry_clock(&self, topic: TopicId) -> Result<Hlc, StoreError> {
-        self.read_all(|state| state.entry_clock(topic))
+        self.look(|state| state.entry_clock(topic))
     }
 
     async fn withdraw_entries(
@@ -109,7 +109,11 @@ impl EntryStore for MemoryStore {
         topic: TopicId,
         after: UnixMs,
     ) -> Result<Vec<(SignedEvent, bool)>, StoreError> {
-        self.write(topic, |t| t.withdraw_entries(after))
+        self.write_all(|state| {
+            state.revision += 1;
+            let topic = state.topics.entry(topic).or_default();
+            topic.withdraw_entries(after)
+        })
     }
 }
 

@@ -17,7 +17,8 @@ use tokio::sync::watch;
 use super::{MemoryStore, Row, StoreFault, Topic};
 use crate::{
     COMPLETE_SHOWN_MAX, Commit, EventLog, Limits, Origin, OwnEvents, PostState,
-    RECEIVED_SEARCHED_MAX, Receipt, ReconcileError, StoreError, StoredEvent, is_long_expired,
+    RECEIVED_SEARCHED_MAX, Receipt, ReconcileError, StoreError, StoredEvent, changes_revision,
+    is_long_expired,
     sync_set::{Step, SyncSet},
 };
 
@@ -52,7 +53,9 @@ impl EventLog for MemoryStore {
         }
         let is_full = self.state().is_full(topic);
         let received_at = self.clock.now().unix;
-        let commits = self.write(topic, |t| {
+        let commits = self.write_all(|state| {
+            state.revision += u64::from(events.iter().any(changes_revision));
+            let t = state.topics.entry(topic).or_default();
             let put = |e: VerifiedEvent| {
                 let is_gone = origin == Origin::Peer && is_long_expired(&e, received_at);
                 if is_gone || (is_full && is_limited(&e) && e.member().is_keyed()) {
@@ -165,6 +168,7 @@ impl EventLog for MemoryStore {
         is_move: bool,
     ) -> Result<(), StoreError> {
         self.write_all(|state| {
+            state.revision += 1;
             state.transfer((from, to), events, is_move);
             if let Some(ceiling) = self.ceiling {
                 state.keep_to(ceiling, to);

@@ -52,6 +52,51 @@ async fn a_burst_arrives_without_waiting_for_the_authors_bucket() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn the_writer_of_a_burst_reads_none_of_it_again() {
+    let hub = Hub::new();
+    let ((a, at_a), (b, _at_b)) = two(&hub).await;
+    sleep(Duration::from_secs(10)).await;
+    put(&at_a, "this one fills the cache", None).await;
+    sleep(Duration::from_millis(7)).await;
+    a.store.take_reads();
+    let writes = (0..700).map(|n| write(&format!("k{n}"), "v", None));
+    at_a.write_entries(writes.collect()).await.expect("writes");
+    sleep(Duration::from_millis(7)).await;
+    let id = at_a.keys().id;
+    assert_eq!(b.store.ids(id), a.store.ids(id));
+    assert_eq!(a.store.take_reads(), [""; 0]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn listeners_hear_only_of_writes_that_win() {
+    let hub = Hub::new();
+    let a = finding(&hub, 1, &[]);
+    let topic = a.engine.found(home()).await.expect("founds");
+    let mut events = topic.subscribe();
+    let mut heard = async || {
+        sleep(Duration::from_secs(1)).await;
+        let events = std::iter::from_fn(|| events.try_recv().ok());
+        Vec::from_iter(events.filter_map(|event| match event {
+            TopicEvent::Entry { entry } => entry.value,
+            _ => None,
+        }))
+    };
+    put(&topic, "first", None).await;
+    assert_eq!(heard().await, ["first"]);
+    let both = ["second", "third"].map(|text| write("token", text, None));
+    let written = topic.write_entries(both.into()).await.expect("writes");
+    assert_eq!(heard().await, ["third"]);
+
+    // This write is later than the first one, and arrives after the third.
+    let clock = written[0].event.entry().expect("a write").rank.clock;
+    let value = EntryValue::Text("late".into());
+    let late = Draft::entry(topic.keys().tag(), &key("token"), Some(&value), clock, None);
+    topic.publish(late).await.expect("writes");
+    assert_eq!(heard().await, [""; 0]);
+    assert_eq!(history(&a, &topic).await.len(), 4);
+}
+
+#[tokio::test(start_paused = true)]
 async fn an_expired_value_is_deleted_and_a_later_newcomer_never_gets_it() {
     let hub = Hub::new();
     let ((a, at_a), (b, at_b)) = two(&hub).await;

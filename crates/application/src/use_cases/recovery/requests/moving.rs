@@ -135,7 +135,12 @@ impl Running {
         if !can_be_recreated || !Safeguard::WarnInRecreatedTopics.is_on() {
             return Ok(handle);
         }
-        let offers = self.stored.notices().list_offers().await?;
+        let notices = self.stored.notices();
+        let read = || notices.has_claims(handle.keys().id);
+        if !handle.cache.has_claims.get(notices.book, read).await? {
+            return Ok(handle);
+        }
+        let offers = notices.list_offers().await?;
         let warning = Box::pin(self.stored.find_warning(handle.keys().id, &offers)).await?;
         let Some(warning) = warning else {
             return Ok(handle);

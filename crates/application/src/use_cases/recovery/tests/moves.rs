@@ -272,6 +272,8 @@ async fn whoever_has_not_moved_is_stopped_before_writing_although_the_thief_dele
     let Family {
         mika, thief, ken, ..
     } = &after_theft().await;
+    // His node caches that the topic has no notice.
+    assert_eq!(ken.refusal_to_post().await, None);
     mika.remake().await;
     sleep(OUTAGE).await;
     thief

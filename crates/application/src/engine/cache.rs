@@ -1,0 +1,140 @@
+//! What a node keeps in memory, so that a write need not read the database.
+//!
+//! Everything here is stamped with the [revision](TopicBook::revision) that the book had *before* the value was read
+//! or committed, and is used only while the book still has that revision. So nobody has to remember to clear it.
+//! Must never hold a value that can change while the revision stays.
+
+use std::{
+    collections::{BTreeSet, HashMap},
+    sync::{Mutex, MutexGuard, PoisonError},
+};
+
+use kukuri_domain::{EventId, Hlc, SignedEvent, VerifiedEvent, timer::Timer};
+
+use crate::ports::TopicBook;
+
+/// How long own writes are kept at most. Members fetch a burst within seconds.
+pub(super) const OWN_WRITES_KEPT_MS: u64 = 10_000;
+
+/// The size from which on no further own writes are kept. It is about 10,000 short ones.
+const OWN_WRITES_BYTES_MAX: usize = 4 << 20;
+
+/// The result of a read.
+#[derive(Default)]
+pub(crate) struct Cached<T>(Mutex<Option<(u64, T)>>);
+
+impl<T: Clone> Cached<T> {
+    /// Returns the cached value, or calls `read` if the book has changed since.
+    pub(crate) async fn get<E, F>(
+        &self,
+        book: &dyn TopicBook,
+        read: impl FnOnce() -> F,
+    ) -> Result<T, E>
+    where
+        F: Future<Output = Result<T, E>>,
+    {
+        let revision = book.revision();
+        let cached = self.lock().clone();
+        if let Some((_, value)) = cached.filter(|(stamp, _)| Some(*stamp) == revision) {
+            return Ok(value);
+        }
+        let value = read().await?;
+        *self.lock() = revision.map(|revision| (revision, value.clone()));
+        Ok(value)
+    }
+
+    /// Changes the cached value, if there is one.
+    pub(super) fn update(&self, change: impl FnOnce(&mut T)) {
+        if let Some((_, value)) = &mut *self.lock() {
+            change(value);
+        }
+    }
+
+    fn lock(&self) -> MutexGuard<'_, Option<(u64, T)>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// What the actor of a topic and its handles share.
+#[derive(Default)]
+pub(crate) struct TopicCache {
+    /// The timer for new posts.
+    pub(crate) timer: Cached<Option<Timer>>,
+    /// Whether an offer or a notice says that the topic was recreated.
+    pub(crate) has_claims: Cached<bool>,
+    /// The greatest clock among the stored entries, apart from those that the listeners have yet to hear of.
+    pub(super) shown_clock: Cached<Hlc>,
+}
+
+/// The latest committed writes of this device to entries. Each member of a private topic fetches them in a burst.
+#[derive(Default)]
+pub(super) struct OwnWrites {
+    revision: Option<u64>,
+    events: HashMap<EventId, SignedEvent>,
+    bytes: usize,
+}
+
+impl OwnWrites {
+    pub(super) fn is_empty(&self) -> bool {
+        self.events.is_empty()
+    }
+
+    /// Keeps the writes of a commit that began at `revision`.
+    pub(super) fn add(&mut self, revision: Option<u64>, writes: Vec<VerifiedEvent>) {
+        if revision != self.revision {
+            *self = Self::default();
+            self.revision = revision;
+        }
+        for write in writes.into_iter().map(VerifiedEvent::into_signed) {
+            if self.bytes < OWN_WRITES_BYTES_MAX {
+                self.bytes += write.encoded_len();
+                self.events.insert(write.id(), write);
+            }
+        }
+    }
+
+    /// The events with these ids, if all of them are here. The network cuts an answer that is too long.
+    pub(super) fn get(&self, book: &dyn TopicBook, ids: &[EventId]) -> Option<Vec<SignedEvent>> {
+        if book.revision()? != self.revision? {
+            return None;
+        }
+        let ids = BTreeSet::from_iter(ids).into_iter();
+        ids.map(|id| self.events.get(id).cloned()).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use kukuri_domain::TopicId;
+
+    use super::*;
+    use crate::testing::{book::MemoryBook, contract::events};
+
+    #[tokio::test]
+    async fn own_writes_are_not_served_after_the_book_has_changed() {
+        let book = MemoryBook::default();
+        let writes = events(2);
+        let ids = [writes[0].id(), writes[1].id()];
+        let mut kept = OwnWrites::default();
+        kept.add(book.revision(), writes[..1].to_vec());
+        let first = writes[0].clone().into_signed();
+        assert_eq!(kept.get(&book, &ids[..1]), Some(vec![first]));
+        assert_eq!(kept.get(&book, &ids), None, "the store has the second");
+
+        book.erase(TopicId([1; 32])).await.expect("erased");
+        assert_eq!(kept.get(&book, &ids[..1]), None);
+        kept.add(book.revision(), writes[1..].to_vec());
+        assert_eq!(kept.get(&book, &ids[..1]), None);
+    }
+
+    #[tokio::test]
+    async fn a_value_is_read_again_if_the_book_changed_while_it_was_read() {
+        let book = MemoryBook::default();
+        let cached = Cached::default();
+        let racing = || async { book.erase(TopicId([1; 32])).await.map(|()| "old") };
+        assert_eq!(cached.get(&book, racing).await.expect("read"), "old");
+        let read = |value| cached.get(&book, move || async move { Ok::<_, ()>(value) });
+        assert_eq!(read("new").await, Ok("new"));
+        assert_eq!(read("not read").await, Ok("new"));
+    }
+}
