@@ -1,12 +1,13 @@
-//! Backup and restore: a profile goes into one sealed file, and comes out of it on another machine (ADR 0077).
+//! Backup and restore: a profile goes into one encrypted file, and comes out of it on another machine (ADR 0077).
 //!
-//! **A backup gets its name only after it was read back, and a restored database is used only once it is complete.**
+//! **A backup gets its final file name only after it was read back, and a restored database is used only once it is
+//! complete.**
 //!
-//! 1. `make`, in this file, copies the database and takes out the secrets of open invites, which would let whoever
-//!    finds the backup into those topics.
+//! 1. `make`, in this file, copies the database and takes out the secrets of invites, which would let whoever finds the
+//!    backup into those topics.
 //! 2. `files` chooses the attached files to include, and `packing` turns them into one stream.
-//! 3. The `archive` seals the secrets, the database and the files with a passphrase, and is read back. It never
-//!    replaces a backup that has files which it lacks, unless the user allows that.
+//! 3. The `archive` seals (encrypts) the secrets, the database and the files with a passphrase, and is read back. A new
+//!    backup never replaces one that has files which the new one lacks, unless the user allows that.
 //! 4. With `automatic` backups on, a node does this every day, into a `folder`. It keeps the newest archives
 //!    (`daily_archives`), and stores each file once beside them (`sealed_files`).
 //! 5. While they are off, `missing` finds the topics whose keys are in no backup, so that the user is warned.
@@ -59,7 +60,7 @@ pub use restore::{Replace, Restore, check_restorable, is_never_used, set_aside_u
 /// What the user has chosen for a backup.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Options {
-    /// Include everybody's files, not only the own and the kept ones.
+    /// Include everybody's files, not only those that the user posted or chose to keep.
     pub all_files: bool,
     /// Replace an earlier backup even if it has files that the new one lacks.
     pub allow_fewer_files: bool,
@@ -84,8 +85,8 @@ pub async fn make(
     // Fail before anybody types a passphrase.
     archive.check()?;
     let keys = load_keys(vault.as_ref()).await?;
-    // Only warn if this fails. A database of an earlier release cannot be read before its migration, and can still be
-    // backed up.
+    // Only warn if this fails. A database that an older version wrote cannot be read before its migration, but can
+    // still be backed up.
     let Topics { missing_keys, replaced } = Topics::read(profile.as_ref(), &keys).await.unwrap_or_else(|failure| {
         tracing::warn!(why = %failure.in_one_line(), "failed to list the keys that a backup lacks");
         Topics::default()
@@ -121,9 +122,9 @@ pub async fn make(
 /// The facts about the private topics that a backup needs.
 #[derive(Default)]
 struct Topics {
-    /// The keys of the person that are not on this device.
+    /// The user's member keys and owner keys that are not on this device, so that the backup cannot have them.
     missing_keys: Vec<MissingKeyView>,
-    /// The topics that were replaced by new ones after a theft, and from which the user has moved.
+    /// The topics that their owners replaced by new ones after a theft, and that the user has given up for those.
     replaced: BTreeSet<TopicId>,
 }
 
@@ -156,8 +157,10 @@ fn replaced_files(
 
 /// Which files go into the archive itself.
 enum Packed {
+    /// No files. An automatic backup stores them beside the archive instead.
     Nothing,
-    /// The user's own and kept files, and all files of the `replaced` topics, which no member serves any more.
+    /// The files that the user posted or chose to keep, and all files of the `replaced` topics, which no member serves
+    /// any more.
     OwnAndKept {
         replaced: BTreeSet<TopicId>,
     },
@@ -168,11 +171,13 @@ enum Packed {
 struct Plan {
     made_at: UnixMs,
     packed: Packed,
-    /// The files of the backup that this one replaces. If one of them is missing, the new backup is not published.
+    /// The files of the backup that this one replaces. If the new backup lacks one of them, it fails, and the old
+    /// stays.
     required: BTreeSet<FileId>,
 }
 
 impl Plan {
+    /// Fails if `files` lacks a required file. `file` is the archive's name, for the message.
     fn check(&self, files: &BTreeSet<FileId>, file: &str) -> Result<(), Failure> {
         match FileTotal::of(self.required.difference(files)) {
             FileTotal { count: 0, .. } => Ok(()),
@@ -185,6 +190,7 @@ impl Plan {
     }
 }
 
+/// Writes an archive, reads it back, and gives it its final name. Blocks.
 fn write(
     profile: &dyn ProfileFiles,
     keys: &ProfileKeys,
@@ -232,6 +238,7 @@ fn write(
     // Check again, because a file may have turned out to be damaged while it was packed.
     plan.check(&included, &file)?;
     let read = archive.read_back(&mut unpacker, progress)?;
+    // `read` is `None` if the output is a pipe, which cannot be read back.
     if read.is_some_and(|read| read != contents || unpacker.finish().as_ref() != Some(&included)) {
         return Err(BackupProblem::BackupNotKept { file }.into());
     }

@@ -1,8 +1,8 @@
 //! Erases a whole profile from this device: its keys, its database and its files.
 //!
-//! Front ends first call `preview` to show what would be lost, and then `erase` while no node runs. The secrets go
-//! before the files, so that a repeated call finishes an interrupted one. Must never write to a membership log: to
-//! other devices, this one merely stays offline.
+//! Front ends first call `preview` to show what would be lost, and then `erase` while no node runs. The secrets are
+//! deleted before the files, so that a repeated call finishes an interrupted one. Must never leave a topic or write to
+//! its membership log: to other devices, this one merely stays offline.
 
 use kukuri_domain::{AuthorId, TopicName};
 use serde::{Deserialize, Serialize};
@@ -20,9 +20,11 @@ use crate::{
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ErasePreview {
-    /// Its identity; `None` if it has recorded none.
+    /// The profile's account. `None` if it has recorded none.
     pub author: Option<AuthorId>,
-    /// The topics, joined or left, whose owner keys it holds. `None` if its database does not open.
+    /// The private topics, joined or left, whose owner keys it holds. `None` if its database does not open.
+    ///
+    /// Owner keys are never synced to other devices, so these may be the only copies.
     pub owner_keys: Option<Vec<TopicName>>,
     /// The files that no other device is known to have. `None` if its database does not open.
     #[serde(default)]
@@ -33,7 +35,7 @@ pub struct ErasePreview {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ErasedView {
-    /// The paths that are still in its folders: its settings, and files that kukuri did not make.
+    /// The paths that are still in the profile's folders: its settings, and files that kukuri did not make.
     pub kept: Vec<String>,
 }
 
@@ -74,8 +76,8 @@ pub async fn erase(profile: &dyn ProfileFiles) -> Result<ErasedView, Failure> {
     if let Some(keyring) = profile.keyring()? {
         remove_secrets(keyring.as_ref()).await?;
     }
-    // A profile that keeps its secrets in a file may still have a copy in the keyring. Only log a failure, because most
-    // such profiles have no working keyring.
+    // A profile that keeps its secrets in a file may still have a copy in the keyring, from an interrupted move. Only
+    // log a failure, because most such profiles have no working keyring.
     if let Some(former) = profile.former_keyring()
         && let Err(failure) = remove_secrets(former.as_ref()).await
     {

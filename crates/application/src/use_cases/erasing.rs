@@ -7,11 +7,13 @@
 //!
 //! 1. It asks whether a second clock, such as a member's or a relay's, agrees with this device's
 //!    (`engine::second_clock`). Without one, expired messages stay hidden but are not erased.
-//! 2. It counts the user's expired posts that others have not confirmed, while they still exist (`unconfirmed`).
-//! 3. It asks whose deletions a thief may have written (`recovery::deletions`), and takes those out of the store's
-//!    queue. They then only hide their messages.
-//! 4. The store erases what is due (`EventStore::erase_ended`). If an erased note was a copy from an earlier notes
-//!    topic, its original is deleted too (`talks`). The mailboxes are told to drop the erased events.
+//! 2. It counts the user's expired posts whose receipt a member has not confirmed, so that the user can be told after
+//!    the posts are gone (`unconfirmed`).
+//! 3. A stolen device can delete messages in its person's name. So it asks who has been robbed (`recovery::deletions`),
+//!    and takes their deletions out of the store's queue. Those deletions then only hide their messages.
+//! 4. The store erases what is due (`EventStore::erase_ended`). If an erased note to self was copied from an earlier
+//!    topic of notes, its original is deleted too (`talks`). The mailboxes, which keep recent events at relays for
+//!    offline members, are told to drop the erased events.
 //! 5. The files that only the erased messages used are removed (`files`).
 //! 6. The user's edits of deleted posts are deleted, and once an hour replaced drafts are erased (`preferences`).
 //!
@@ -40,7 +42,7 @@ use crate::{
 /// The time between two rounds.
 const PERIOD: Duration = Duration::from_secs(60);
 
-/// The time between two searches for replaced entries.
+/// The time between two searches for overwritten drafts and local records (`erase_entries`).
 const ENTRIES_PERIOD: Duration = Duration::from_secs(60 * 60);
 
 /// The longest duration of a round. The next round then checks for thieves again.
@@ -48,6 +50,7 @@ const ENTRIES_PERIOD: Duration = Duration::from_secs(60 * 60);
 /// This is well below the minute that a deletion waits in the store's queue, so none is erased unchecked.
 const ROUND_MAX: Duration = Duration::from_secs(5);
 
+/// The task that erases, with the services that it asks.
 pub(crate) struct Eraser {
     pub(crate) engine: Engine,
     pub(crate) ports: Ports,
@@ -61,9 +64,10 @@ pub(crate) struct Eraser {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Round {
     Done,
-    /// More is due.
+    /// The round ran out of time, and more is due.
     Unfinished,
-    /// Nothing was erased, because not all private topics run yet, and the log of any of them may show a theft.
+    /// Nothing was erased, because not all private topics run yet, and the membership log of any of them may show a
+    /// theft.
     TooEarly,
 }
 
@@ -77,6 +81,7 @@ impl Eraser {
         self.engine
             .notify_on(|_, event| may_leave_stray_edits(event), &changed);
         let mut entries_due_at = Instant::now();
+        // This is an endless loop, because only a simulation switches the safeguard off.
         while Safeguard::EraseEnded.is_on() {
             let round = log_failure(Box::pin(self.erase_messages()).await);
             if round == Some(Round::Unfinished) {
@@ -89,6 +94,7 @@ impl Eraser {
                 log_failure(Box::pin(self.erase_entries()).await);
                 entries_due_at = Instant::now() + ENTRIES_PERIOD;
             }
+            // Do not wait for the whole period if a second clock has just agreed, or an awaited topic has started.
             tokio::select! {
                 biased;
                 () = self.engine.second_clock().caught_up() => entries_due_at = Instant::now(),
@@ -98,6 +104,7 @@ impl Eraser {
         }
     }
 
+    /// Runs steps 1 to 5 of this module's header.
     async fn erase_messages(&self) -> Result<Round, Failure> {
         let agreed_now = self.agreed_now();
         if let Some(now) = agreed_now {
@@ -113,6 +120,7 @@ impl Eraser {
         for (topic, author) in robbed {
             store.cancel_erasing(topic, author).await?;
         }
+        // The store erases in batches. Collect the files that the erased messages referred to.
         let mut named = BTreeSet::new();
         let round = loop {
             let erased = store.erase_ended(agreed_now).await?;
@@ -121,7 +129,7 @@ impl Eraser {
             }
             named.extend(erased.files);
             Box::pin(self.talks.delete_originals(erased.deleted_posts)).await?;
-            // Tell the mailboxes, because their parcels at the relays may still hold an event that was erased.
+            // Tell the mailboxes, because the relays may still hold a copy of an event that was erased.
             self.engine
                 .changes()
                 .add(|changes| changes.events.extend(erased.topics));
@@ -137,7 +145,7 @@ impl Eraser {
 
     /// Deletes the user's edits of posts that are deleted.
     ///
-    /// A deletion names the edits of its post, but misses those that had not reached the device which wrote it.
+    /// Deleting a post also deletes its edits, but only those that had reached the deleting device.
     async fn delete_stray_edits(&self) -> Result<(), Failure> {
         let me = self.ports.identity.author();
         for topic in self.engine.topics() {
@@ -152,10 +160,10 @@ impl Eraser {
         Ok(())
     }
 
-    /// Erases old copies of message text that are stored as entries.
+    /// Erases old copies of message text that are stored as key-value entries.
     ///
-    /// These are replaced local records that a crash has left behind, and replaced drafts that the user's devices no
-    /// longer sync.
+    /// These are overwritten local records, such as of unsent messages, that a crash has left behind, and overwritten
+    /// drafts that the user's devices no longer sync.
     async fn erase_entries(&self) -> Result<(), Failure> {
         for prefix in MESSAGE_PREFIXES {
             self.engine.local().erase_replaced(prefix).await?;
@@ -165,7 +173,7 @@ impl Eraser {
         preferences.erase_replaced_drafts(until).await
     }
 
-    /// The present time, if a second clock confirms it.
+    /// The present time, if a second clock confirms it. Only a simulation switches that safeguard off.
     fn agreed_now(&self) -> Option<UnixMs> {
         let clock = self.ports.clock.as_ref();
         if !Safeguard::RequireSecondClock.is_on() {
@@ -175,6 +183,7 @@ impl Eraser {
     }
 }
 
+/// Whether an event may have brought an edit of a deleted post, or the deletion of an edited one.
 fn may_leave_stray_edits(event: &TopicEvent) -> bool {
     matches!(
         event,

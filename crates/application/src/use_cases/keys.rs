@@ -1,14 +1,15 @@
 //! Loads, creates and imports the secrets of a profile, which are kept in a *vault*: the keyring or a sealed file.
 //!
-//! Every profile has two. The *identity* signs the person's events. The *root* secret belongs to this device, and its
-//! endpoint, device and database keys derive from it. A node's start, a pairing, a backup and a restore get their keys
-//! here. `moving` moves them to another vault, and `failures` words the errors.
+//! Every profile has two. The *identity* is the account key, which signs the person's events on all their devices. The
+//! *root* secret belongs to this device, and its endpoint, device and database keys derive from it. A node's start, a
+//! pairing, a backup and a restore get their keys here. `moving` moves them to another vault, and `failures` turns the
+//! errors into messages for the user.
 //!
 //! A secret is made only when the vault says that it definitely has no such entry, and the profile was never used. A
 //! vault that is merely locked or unreachable can look empty, and a secret made then would cut the profile off from
-//! everything that it has ever signed and sealed. So nothing is written before every entry was asked for. Only
-//! [`import_identity`] and a failed pairing of an unused profile overwrite an entry. [`move_keys`] removes one only
-//! after it has read the same secrets back from another store.
+//! everything that it has ever signed and encrypted. So nothing is written until the vault has answered for every
+//! entry. Only [`import_identity`] and a failed pairing of an unused profile overwrite an entry. [`move_keys`] removes
+//! one only after it has read the same secrets back from the other vault.
 
 mod failures;
 mod moving;
@@ -24,7 +25,7 @@ use crate::{
     ports::{SecretBytes, SecretName, SecretVault, Source, VaultError},
 };
 
-/// Fewest characters of a passphrase that a request or the window may choose.
+/// The minimum length, in characters, of a new passphrase that is given in a request or in the desktop app.
 const PASSPHRASE_CHARS_MIN: usize = 12;
 
 /// Contexts for BLAKE3 `derive_key` over the root secret, one per derived key.
@@ -33,27 +34,27 @@ pub mod label {
     pub const ENDPOINT_KEY: &str = "kukuri v1 endpoint key";
     /// Secret key of the endpoint for browsers (ed25519 seed).
     pub const WEB_ENDPOINT_KEY: &str = "kukuri v1 web endpoint key";
-    /// Secret key of the device, which begins the epochs of private topics.
+    /// Secret key of the device. It identifies the device in private topics, and signs their changes of secret.
     pub const DEVICE_KEY: &str = "kukuri v1 device key";
     /// Key that seals the secrets of private topics in the database.
     pub const DATABASE_KEY: &str = "kukuri v1 database key";
-    /// The root secret that follows this one after a failed pairing.
+    /// The root secret that replaces the present one after a failed pairing.
     pub const NEXT_ROOT: &str = "kukuri v1 next root";
 }
 
-/// The secret keys of a profile. They are different keys, so that nothing that one of them made can
-/// be mistaken for the work of another.
+/// The secret keys of a profile.
+///
+/// Each purpose has its own key, so that a signature for one cannot be mistaken for a signature for another.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ProfileKeys {
-    /// Secret key of the author (secp256k1). The adapter behind
-    /// [`Identity`](crate::ports::Identity) takes it; all but 2^-128 of all values are valid,
-    /// the rest it refuses.
+    /// The account's secret key (secp256k1), for the adapter behind [`Identity`](crate::ports::Identity). That adapter
+    /// refuses the one value in about 2^128 that is no valid key.
     pub identity_secret: SecretBytes,
     /// Seed of the endpoint's ed25519 key.
     pub endpoint_key: SecretBytes,
     /// Seed of the ed25519 key of the endpoint for browsers.
     pub web_endpoint_key: SecretBytes,
-    /// The device's key.
+    /// The key that identifies this device in private topics.
     pub device_key: SecretBytes,
     /// Key that seals the secrets of private topics in the database.
     pub database_key: SecretBytes,
@@ -84,7 +85,7 @@ pub enum KeySetupError {
         #[source]
         source: VaultError,
     },
-    /// The vault has no such entry, but the profile had one.
+    /// The vault has no such entry, although the profile was used before and so must have had one.
     #[error(
         "the vault has no secret '{}', but this profile was used before, so a new one is not made",
         .name.code()
@@ -98,9 +99,10 @@ pub enum KeySetupError {
     Random(#[source] Source),
 }
 
-/// The profile's keys from `vault`. Secrets that are missing are made, but only while the
-/// `profile_is_unused` and only after the vault has answered for all of them. An interrupted
-/// first start is taken up where it ended.
+/// Loads the profile's keys from `vault`, and makes the secrets that are missing.
+///
+/// It makes them only if `profile_is_unused` is set, and only after the vault has answered for all of them. So an
+/// interrupted first start continues where it ended.
 ///
 /// # Errors
 /// [`KeySetupError`]; the vault's own error is its source.
@@ -141,7 +143,7 @@ pub async fn open_or_create_keys(
     Ok(ProfileKeys::new(&root, identity, created))
 }
 
-/// The keys of a profile that has some.
+/// Loads the keys of an existing profile. It never makes one.
 ///
 /// # Errors
 /// If the vault lacks a secret, or does not give it.
@@ -150,7 +152,7 @@ pub(crate) async fn load_keys(vault: &dyn SecretVault) -> Result<ProfileKeys, Fa
     keys.map_err(|error| of_setup(vault.kind(), &error))
 }
 
-/// The secret key of the profile's author.
+/// Loads the account's secret key.
 ///
 /// # Errors
 /// If the vault has none, or does not give it.
@@ -185,9 +187,10 @@ pub enum Imported {
     Same,
 }
 
-/// Makes `identity` the author of the profile, in place of the one that it may have. The root
-/// secret stays, or is made under the rule of [`open_or_create_keys`]. The caller has
-/// asked the user: an identity that was not exported cannot be had back.
+/// Makes `identity` the profile's account key, in place of the one that it may have.
+///
+/// The root secret stays, or is made under the rule of [`open_or_create_keys`]. The caller must have asked the user,
+/// because a replaced identity that was not exported is lost.
 ///
 /// # Errors
 /// [`KeySetupError`]; the vault holds the old identity or the new one, never neither.
@@ -231,12 +234,14 @@ pub async fn import_identity(
 pub struct DeviceKeys {
     /// Seed of the endpoint's ed25519 key.
     pub endpoint_key: SecretBytes,
-    /// The device's key.
+    /// The key that identifies this device in private topics.
     pub device_key: SecretBytes,
 }
 
-/// Makes the root secret under the rule of [`open_or_create_keys`], and no identity.
-/// [`import_identity`] is to follow; if it does not, the next start of the profile makes one.
+/// Loads or makes the root secret under the rule of [`open_or_create_keys`], but makes no identity.
+///
+/// A pairing calls this, and then [`import_identity`]. If that never happens, the profile's next start makes an
+/// identity.
 ///
 /// # Errors
 /// [`KeySetupError`].
@@ -257,6 +262,8 @@ pub async fn open_or_create_device_keys(
 }
 
 /// Gives a profile that was never used new device and endpoint keys, after a pairing has failed.
+///
+/// The other device may have recorded the old keys as removed, and would refuse them in the next pairing.
 ///
 /// # Errors
 /// [`VaultError`]; then it keeps its keys.

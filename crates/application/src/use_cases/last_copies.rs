@@ -3,8 +3,9 @@
 //! Front ends show these counts before the user erases a topic or a profile, or removes a device. Backups use the list
 //! of the user's files.
 //!
-//! It knows only what the file records say. A node learns reliably which devices hold its user's files, but only by
-//! chance which hold other files. So a front end must never present these counts as certain.
+//! It knows only what the stored file records say about the *holders* of each file, the devices that have a copy. A
+//! node learns reliably which devices hold its user's files, but only by chance which hold other files. So a front end
+//! must never present these counts as certain.
 
 mod requests;
 
@@ -17,10 +18,11 @@ use crate::{
     views::FileTotal,
 };
 
-/// The files that the user posted from any device, whether they are here or not.
+/// Returns the files that the user posted from any device, whether this device has them or not.
 ///
-/// `own_uses` lists where the user's own events name a file. Nobody misses the file of an overwritten value, or of a
-/// photo that may have been replaced. So such a file counts only while this device has or wants it.
+/// `own_uses` lists where the user's own events refer to a file. Nobody misses the file of an overwritten key-value
+/// entry, or a profile photo or topic's photo that may have been replaced. So such a file counts only while this device
+/// has it or intends to download it.
 pub(crate) fn own_files(records: &[FileRecord], own_uses: &[FileUse]) -> BTreeSet<FileId> {
     let named: BTreeSet<FileKey> = own_uses.iter().map(|one| one.key).collect();
     let recorded = records.iter().filter(|record| {
@@ -33,18 +35,20 @@ pub(crate) fn own_files(records: &[FileRecord], own_uses: &[FileUse]) -> BTreeSe
     keys.map(|key| key.file).collect()
 }
 
-/// The files that no other device is known to have, and that go if this device erases `topic`, or with
-/// `None` its profile.
+/// Counts the files whose last known copy would be lost if this device erased `topic`.
+///
+/// With `None`, it counts those that would be lost by erasing the whole profile.
 pub(crate) fn only_here(records: &[FileRecord], topic: Option<TopicId>) -> FileTotal {
     let goes = |record: &FileRecord| topic.is_none_or(|topic| record.key.topic == topic);
     let erased = files_where(records, |record| record.is_whole() && goes(record));
+    // A file survives if another device holds it, or if a topic that is not erased has it too.
     let staying = files_where(records, |record| {
         !record.holders.is_empty() || (record.is_whole() && !goes(record))
     });
     FileTotal::of(erased.difference(&staying))
 }
 
-/// The user's files that are not here, and that no device but `device` is known to have.
+/// Counts the user's files that could be lost with `device`: neither this device nor any other is known to have them.
 pub(crate) fn only_on(records: &[FileRecord], own_uses: &[FileUse], device: PeerId) -> FileTotal {
     let elsewhere = files_where(records, |record| {
         record.is_whole() || record.holders.iter().any(|holder| *holder != device)
@@ -52,7 +56,7 @@ pub(crate) fn only_on(records: &[FileRecord], own_uses: &[FileUse], device: Peer
     FileTotal::of(own_files(records, own_uses).difference(&elsewhere))
 }
 
-/// The files of the records that match.
+/// Returns the files of the records for which `is_meant` returns `true`.
 pub(crate) fn files_where(
     records: &[FileRecord],
     is_meant: impl Fn(&FileRecord) -> bool,

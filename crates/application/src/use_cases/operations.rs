@@ -25,15 +25,15 @@ use crate::{
 
 pub use progress::Progress;
 
-/// Finished operations whose results can still be fetched.
+/// The number of operations beyond which the oldest finished ones are forgotten, with their results.
 const FINISHED_KEPT: usize = 16;
 
-/// Least time between two events about one operation's progress.
+/// The shortest time between two events about one operation's progress.
 const REPORT_EVERY: Duration = Duration::from_millis(200);
 
-/// The running and the last finished operations.
+/// The table of the running operations, and of those that finished last.
 pub(crate) struct Operations {
-    /// Without a node there are no events, and the caller asks for the progress.
+    /// Broadcasts the progress events. `None` without a running node; the caller then polls for the progress.
     engine: Option<Engine>,
     table: Mutex<Table>,
 }
@@ -58,7 +58,9 @@ impl Operations {
         Self { engine, table }
     }
 
-    /// Starts an operation. A pairing cancels the one before it; a second backup is refused.
+    /// Starts an operation.
+    ///
+    /// A new pairing cancels a running one, a second backup is refused, and exports can run side by side.
     pub(crate) fn start<F>(
         &self,
         kind: OperationKind,
@@ -145,6 +147,7 @@ impl Table {
 }
 
 impl Operation {
+    /// Runs `work` to its end, broadcasts its progress meanwhile, and stores its result.
     async fn run(
         self: Arc<Self>,
         work: impl Future<Output = Result<OperationResult, Failure>>,

@@ -2,7 +2,10 @@
 //!
 //! A backup, a restore, a pairing, a rescue and an erasure use it, because they must copy, replace or delete these
 //! parts together, mostly while no node runs. A replacement is first built beside the profile as a *staged* database,
-//! and published in one last step. The adapter is in `wiring`.
+//! and *published*, which means moved into place, in one last step. The adapter is in `wiring`.
+//!
+//! The secret keys are in a *vault*: the system's keyring, or an encrypted file. The *record of the keys* is a file
+//! that says which vault that is, and has the public keys.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -31,7 +34,7 @@ pub trait ProfileFiles: Send + Sync {
     /// The profile's name.
     fn name(&self) -> String;
 
-    /// Its folder, for people.
+    /// The path of its folder, for messages to the user.
     fn folder(&self) -> String;
 
     /// What the folder holds.
@@ -61,7 +64,7 @@ pub trait ProfileFiles: Send + Sync {
     /// The public key of an author's or a device's secret key.
     ///
     /// # Errors
-    /// For the one value in 2^128 that is no key.
+    /// If the secret is no valid key, which is so for one value in about 2^128.
     fn public_key(&self, secret: &SecretBytes) -> Result<[u8; 32], Failure>;
 
     /// Records and returns the public halves of the keys in the chosen vault.
@@ -82,11 +85,12 @@ pub trait ProfileFiles: Send + Sync {
     /// If the folder cannot be written.
     fn record_saved_keys(&self, saved: &SavedKeys) -> Result<(), Failure>;
 
-    /// What was recorded last. `None` also if only an earlier release has made backups.
+    /// Which keys the last backup holds, as recorded. `None` if no backup was made, or only by an older version.
     fn saved_keys(&self) -> Option<SavedKeys>;
 
-    /// Copies the database as of this moment, also while a node writes to it. `author` is the user's.
-    /// Blocks.
+    /// Copies the database as of this moment, also while a node writes to it. Blocks.
+    ///
+    /// `key` decrypts the secrets of private topics, and `author` is the user's account.
     ///
     /// # Errors
     /// If the disk fails, or `progress` is cancelled.
@@ -97,8 +101,9 @@ pub trait ProfileFiles: Send + Sync {
         progress: &Progress,
     ) -> Result<Snapshot, Failure>;
 
-    /// Opens the bytes of a whole file, unchecked. `None` if they cannot be opened, or have another
-    /// length. Blocks.
+    /// Opens a completely downloaded file, without verifying its hash. Blocks.
+    ///
+    /// Returns `None` if the file cannot be opened, or has the wrong length.
     fn open_file(&self, file: FileId) -> Option<Box<dyn Read + Send>>;
 
     /// Begins a database that will replace the profile's.
@@ -114,7 +119,9 @@ pub trait ProfileFiles: Send + Sync {
         key: &SecretBytes,
     ) -> Result<(Arc<dyn EventStore>, Arc<dyn TopicBook>), Failure>;
 
-    /// Opens the topic book for reading, also while a node writes to it. Only `key` opens its secrets.
+    /// Opens the stored topics and memberships for reading, also while a node writes to them.
+    ///
+    /// Without the database `key`, the secrets of private topics cannot be read.
     ///
     /// # Errors
     /// If there is no database, or no node of this version has migrated it yet.
@@ -126,7 +133,7 @@ pub trait ProfileFiles: Send + Sync {
     /// Those of [`read_book`](Self::read_book).
     async fn file_records(&self) -> Result<Vec<FileRecord>, Failure>;
 
-    /// Reads [`FileCensus::of`] the database, also while a node writes to it.
+    /// Builds a [`FileCensus`] from the database, also while a node writes to it.
     ///
     /// # Errors
     /// Those of [`read_book`](Self::read_book).
@@ -138,18 +145,21 @@ pub trait ProfileFiles: Send + Sync {
     /// If the record of the keys cannot be read.
     fn keyring(&self) -> Result<Option<Arc<dyn SecretVault>>, Failure>;
 
-    /// A vault outside the folder in which an interrupted move may have left a copy of the secrets.
+    /// The keyring in which an interrupted move of the keys to another vault may have left a copy of the secrets.
     fn former_keyring(&self) -> Option<Arc<dyn SecretVault>>;
 
-    /// Whether kukuri has made a profile here, or has begun to. A file that merely has the name of a
-    /// vault makes none.
+    /// Whether kukuri has made a profile here, or has begun to.
+    ///
+    /// A foreign file that merely has the name of a vault's file does not count as a profile.
     ///
     /// # Errors
     /// If the record of the keys cannot be read.
     async fn exists(&self) -> Result<bool, Failure>;
 
-    /// Moves the database and the keys of an [unused](Self::is_unused) profile into a new folder, and signs its
-    /// browsers out. Returns that folder, for people. The profile is new afterwards.
+    /// Moves the database and the keys of an [unused](Self::is_unused) profile into a new folder.
+    ///
+    /// It also signs the profile's browsers out, so the profile is new afterwards. Returns the folder's path, for
+    /// messages.
     ///
     /// # Errors
     /// If a file cannot be moved; a second call finishes the work.
@@ -168,18 +178,18 @@ pub trait ProfileFiles: Send + Sync {
 pub struct ProfileState {
     /// Whether it has a database.
     pub has_database: bool,
-    /// The author of the recorded keys.
+    /// The account in the record of the keys. `None` if there is no such record.
     pub author: Option<AuthorId>,
-    /// Their device.
+    /// The device in the record of the keys.
     pub device: Option<DeviceId>,
-    /// Whether it has the sealed file of an early version, which recorded no keys.
+    /// Whether it has the encrypted key file of an early version, which kept no record of the keys.
     pub has_old_vault: bool,
 }
 
-/// The keys of private topics that the last backup of this device holds. It has no secret.
+/// Which keys of private topics the last backup of this device holds. It contains no secret.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SavedKeys {
-    /// Their names, by topic.
+    /// The names of the saved keys, by topic.
     pub keys: BTreeMap<TopicId, BTreeSet<String>>,
     /// Whether the user has said since that they want no backup.
     pub is_declined: bool,
@@ -195,7 +205,7 @@ pub struct Snapshot {
     pub groups: Vec<BackupGroup>,
     /// The records of files in the copy.
     pub files: Vec<FileRecord>,
-    /// The uses of files by the user's author in the copy.
+    /// Where the user's own events in the copy refer to a file.
     pub own_uses: Vec<FileUse>,
 }
 
@@ -204,16 +214,19 @@ pub struct Snapshot {
 pub struct FileCensus {
     /// The records of all files.
     pub records: Vec<FileRecord>,
-    /// Where the user's own events name a file, except events that disappear by a timer.
+    /// Where the user's own events refer to a file, except in disappearing messages.
     pub own_uses: Vec<FileUse>,
-    /// The files that a lasting event names, and that are not deleted, overwritten or forgotten.
+    /// The files that are still needed, because an event other than a disappearing message refers to them.
+    ///
+    /// This leaves out the files of deleted posts, those that the user told kukuri to forget, and those of overwritten
+    /// key-value entries unless the user chose to keep them.
     pub named: BTreeSet<FileId>,
     /// The private topics, joined or left.
     pub private: BTreeSet<TopicId>,
 }
 
 impl FileCensus {
-    /// Reads a database. `author` is the user's.
+    /// Reads the census from a database. `author` is the user's account.
     ///
     /// # Errors
     /// If it cannot be read.
@@ -251,7 +264,8 @@ impl FileCensus {
 /// Dropping it before `publish` deletes it and its files.
 #[async_trait]
 pub trait StagedDatabase: Write + Send + Sync {
-    /// Puts a written snapshot on the disk and migrates it. Blocks.
+    /// Flushes a snapshot that was written into this database to the disk, and migrates it to the present schema.
+    /// Blocks.
     ///
     /// # Errors
     /// If the disk fails, or a newer version made the snapshot.
@@ -278,13 +292,13 @@ pub trait StagedDatabase: Write + Send + Sync {
 
 /// The files of a [`StagedDatabase`]. Its methods block.
 pub trait StagedFiles: Send + Sync {
-    /// Begins a file. Flushing the writer puts it on the disk.
+    /// Creates a file. Flushing the writer makes it durable on the disk.
     ///
     /// # Errors
     /// If the disk fails.
     fn create(&self, file: FileId) -> io::Result<Box<dyn Write + Send>>;
 
-    /// Deletes a file that was begun, and whose writer is dropped.
+    /// Deletes a file that `create` made. Its writer must have been dropped.
     ///
     /// # Errors
     /// If the disk fails.

@@ -1,8 +1,8 @@
 //! Rescues a damaged database: what can still be read of it goes into a new one.
 //!
 //! A front end calls `rescue` while no node runs. It reads the old database through the port in `salvage`, writes the
-//! membership logs, the joined topics and the events into a new one, and then moves the old one aside. It trusts only
-//! events whose signatures hold, and only logs that fit together.
+//! membership logs of private topics, the joined topics and the events into a new one, and then moves the old one
+//! aside. It trusts only events whose signatures are valid, and only membership logs that are consistent.
 //!
 //! Must never delete the damaged database or a file. Must never let a public topic take over the name of a private one,
 //! because posts meant for the private topic would then be published.
@@ -43,21 +43,21 @@ pub struct RescuedView {
     pub damaged_database: String,
     /// The private topics to which this device still belongs.
     pub topics: Vec<TopicName>,
-    /// The private topics that it could not keep.
+    /// The private topics to which this device has no access after the rescue.
     pub closed: Vec<TopicName>,
     /// The topics whose owner keys are in the new database.
     pub owner_keys: Vec<TopicName>,
-    /// The keys of this person that the new database lacks. The old one may have lacked them too.
+    /// The user's member keys and owner keys that the new database lacks. The old one may have lacked them too.
     pub missing_keys: Vec<MissingKeyView>,
-    /// The files with the owner keys whose topics could not be read.
+    /// The files to which owner keys were saved, because the membership logs of their topics could not be read.
     pub owner_key_files: Vec<String>,
     /// The number of posts in the joined topics.
     pub posts: u64,
     /// The number of files that the new database has records of.
     pub files: usize,
-    /// The number of files that stay aside, because the new database has no record of them.
+    /// The number of attached files that stay in a separate folder, because the new database has no record of them.
     pub saved_files: usize,
-    /// The folder in which those are.
+    /// That separate folder.
     pub saved_files_folder: String,
     /// The last backup, which may have what is missing.
     pub last_backup: Option<BackupView>,
@@ -82,6 +82,7 @@ pub async fn rescue(
     let groups = write_groups(book.as_ref(), me, &mut salvage).await?;
     write_book(book.as_ref(), &salvage, &groups).await?;
     let has_lost_events = write_events(store.as_ref(), events).await?;
+    // Some damage shows only while the copy is made. If there was none, discard the copy.
     if !salvage.is_damaged && !has_lost_events {
         store.close().await?;
         return Ok(None);
@@ -91,8 +92,8 @@ pub async fn rescue(
     }
     store.forget_files(salvage.forgotten.clone()).await?;
     store.change_files(salvage.files.clone()).await?;
-    // A node deletes the files that no post uses, and their posts may only have been lost. Drop their records, so that
-    // these files stay in the folder that is set aside.
+    // A node deletes the files that no post uses. Here the post may merely have been lost by the damage. So drop the
+    // records of those files, which keeps them in the folder that is set aside, out of the node's reach.
     let unused = store.unused_file_records().await?.into_iter();
     let removals = unused.map(|record| (record.key, FileChange::Remove));
     store.change_files(removals.collect()).await?;
@@ -113,6 +114,7 @@ pub async fn rescue(
             view.owner_key_files.push(file);
         }
     }
+    // Move the old database and all files aside, put the new database in place, and move back the files that it knows.
     let aside = salvager.set_aside(salvage.has_all_names)?;
     database.publish()?;
     Ok(Some(RescuedView {
@@ -130,11 +132,14 @@ pub async fn rescue(
 struct Group {
     /// The name that the founder gave the topic. `None` if the log's founding statement is lost.
     founded: Option<TopicName>,
+    /// Whether its membership log was usable, and is in the new database.
     is_written: bool,
+    /// Whether this device has access according to that log.
     is_in: bool,
+    /// Whether the topic had been left or stopped before the damage.
     is_stopped: bool,
     has_owner_key: bool,
-    /// An owner key whose log is lost. The database cannot store it without the log, so it is saved to a file.
+    /// An owner key whose membership log is lost. The database cannot store it alone, so it is saved to a file.
     loose_owner_key: Option<OwnerKey>,
 }
 
@@ -151,6 +156,7 @@ async fn write_groups(
         trim(&mut stored);
         salvage.is_damaged |= stored != found;
         let seed = random_secret().map_err(|error| Failure::from(&error))?;
+        // Replay the log, to learn whether it is consistent and still gives this device access.
         let membership = Membership::stored(me, stored.clone(), &seed);
         let mut group = Group {
             founded: founded_name(&stored),
@@ -188,7 +194,7 @@ async fn write_groups(
     Ok(groups)
 }
 
-/// Ends the log before its first forged or damaged statement, and drops the secrets of later ones.
+/// Cuts a membership log off before its first forged or damaged statement, and drops the secrets of later ones.
 fn trim(stored: &mut StoredGroup) {
     let statements = stored.statements.iter();
     let genuine = statements.take_while(|event| (*event).clone().verify().is_ok());
@@ -220,7 +226,7 @@ async fn write_book(
             kept.insert(topic.id);
         }
     }
-    // Where the list of joined topics has gaps, the log says whether this device is in.
+    // If the list of joined topics is damaged, also join each topic whose membership log gives this device access.
     for (id, name) in latest_names(salvage, groups) {
         let is_in = groups.get(&id).is_some_and(|it| it.is_in && !it.is_stopped);
         if !salvage.has_all_names && is_in && kept.insert(id) {
@@ -263,6 +269,7 @@ async fn write_events(store: &dyn EventStore, mut events: SalvagedEvents) -> Res
     loop {
         let reading = tokio::task::spawn_blocking(move || {
             let batch = events.next().map(|(topic, mut batch)| {
+                // An erased event has lost its signature on purpose, so skip it instead of counting it as damage.
                 batch.retain(|event| event.as_ref().is_none_or(|event| !event.is_erased()));
                 let verified = batch.into_iter().map(|event| event?.verify().ok());
                 (topic, Vec::from_iter(verified))
@@ -280,14 +287,14 @@ async fn write_events(store: &dyn EventStore, mut events: SalvagedEvents) -> Res
             genuine.partition(|it| it.member().until.is_none());
         store.commit(topic, lasting, Origin::Peer).await?;
         if !ending.is_empty() {
-            // `commit` would drop the events that have expired by this device's clock, which may be wrong. `transfer`
-            // keeps them, and `erasing` removes them once a second clock agrees.
+            // These events have an expiry time. `commit` would drop those that have expired by the system clock, which
+            // may be wrong. `transfer` keeps them, and `erasing` removes them once another machine's clock agrees.
             store.transfer(topic, topic, ending, false).await?;
         }
     }
 }
 
-/// The latest name of each private topic that a user sees.
+/// The latest name of each private topic, except direct messages and the topic that syncs the user's devices.
 fn latest_names(
     salvage: &Salvage,
     groups: &BTreeMap<TopicId, Group>,
@@ -305,7 +312,7 @@ fn latest_names(
     names
 }
 
-/// Fills in the lists of private topics in the result: kept, closed, and with an owner key.
+/// Fills in the result's lists of private topics: those with access, those without, and those with an owner key.
 fn topics_view(salvage: &Salvage, groups: &BTreeMap<TopicId, Group>) -> RescuedView {
     let mut view = RescuedView::default();
     let unknown = Group::default();

@@ -1,4 +1,4 @@
-//! The ports through which a backup writes and reads its *archive*: one file, sealed with a passphrase.
+//! The ports through which a backup writes and reads its *archive*: one file, sealed (encrypted) with a passphrase.
 //!
 //! An archive holds the profile's secrets, its database, and optionally its attached files as one stream (`packing`).
 //! The adapter, in `wiring`, knows the location and where the passphrase comes from. Its methods block, and may ask the
@@ -62,8 +62,9 @@ pub trait ArchiveWriter: Send {
         progress: &Progress,
     ) -> Result<u64, Failure>;
 
-    /// Reads and authenticates all that was written, and writes the packed files. `None` for a pipe,
-    /// which cannot be read back.
+    /// Reads and authenticates all that was written, and copies the packed files into `files` for checking.
+    ///
+    /// Returns `None` for a pipe, which cannot be read back.
     ///
     /// # Errors
     /// If it does not open, or `progress` is cancelled.
@@ -80,9 +81,9 @@ pub trait ArchiveWriter: Send {
     fn publish(self: Box<Self>) -> Result<(), Failure>;
 }
 
-/// An archive whose header is valid, or the newest one of a folder that opens.
+/// An archive that is to be restored: a file whose header is valid, or the newest archive in a folder that opens.
 pub trait ArchiveReader: Send {
-    /// Unlocks it, authenticates all of it, and writes its database and its packed files.
+    /// Decrypts and authenticates the whole archive, and copies its database and its packed files into the two writers.
     ///
     /// # Errors
     /// If the passphrase is wrong, the archive is damaged, or `progress` is cancelled.
@@ -102,6 +103,6 @@ pub struct Extracted {
     pub file_bytes: u64,
     /// Its secrets.
     pub contents: BackupContents,
-    /// The sealed files beside it, as an automatic backup has them.
+    /// The attached files of an automatic backup, which are stored beside the archive instead of in it.
     pub beside: Option<Box<dyn SealedFiles>>,
 }

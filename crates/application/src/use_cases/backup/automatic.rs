@@ -1,8 +1,8 @@
 //! Automatic backups: one archive a day in a folder that the user chose, and each attached file once beside them.
 //!
 //! This file switches them on and off, and makes one backup. `schedule` decides when a node makes the next, and
-//! `single_files` saves and reads one file in between. The vault keeps the key that was derived from the passphrase,
-//! and never the passphrase itself.
+//! `single_files` saves and reads one file in between. The vault, where the profile's secrets are, keeps the key that
+//! was derived from the passphrase, and never the passphrase itself.
 //!
 //! Must never create the folder, except when the user switches backups on. While the backup's disk is not mounted, a
 //! folder at its path would lie on the wrong disk and fill that.
@@ -43,13 +43,13 @@ pub(crate) use single_files::BackedUpFiles;
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
-/// The days without a backup from which the user is warned.
+/// The number of days without a backup after which the user is warned.
 const OVERDUE_DAYS: u64 = 7;
 
-/// The most folders of one device on a disk. Each passphrase has its own.
+/// The most backup folders that one device makes in the chosen folder. Each passphrase gets its own.
 const FOLDERS_MAX: u32 = 100;
 
-/// The most salts in one folder with which a passphrase is tried. Each try takes a second.
+/// The most salts of a folder's archives with which a passphrase is tried. Each key derivation takes about a second.
 const KEYS_TRIED_MAX: usize = 8;
 
 /// Context for BLAKE3 `derive_key` of [`AutoSettings::key_hash`].
@@ -60,7 +60,7 @@ const KEY_HASH: &str = "kukuri v1 backup key hash";
 pub struct AutoBackups {
     /// The profile.
     pub profile: Arc<dyn ProfileFiles>,
-    /// Their settings and their folder.
+    /// The port to the settings and to the folders of the backups.
     pub folders: Arc<dyn BackupFolders>,
     /// The clock.
     pub clock: Arc<dyn Clock>,
@@ -85,10 +85,11 @@ impl AutoBackups {
 
     /// Switches automatic backups on, or changes their folder or passphrase. Makes no backup yet.
     ///
-    /// `passphrase` may block, and is called only after the vault and the folder were found to work.
+    /// The backups go into a folder of this device inside `parent`. `passphrase` may block, and is called only after
+    /// the vault and the folder were found to work.
     ///
     /// # Errors
-    /// [`Failure`]; then they are as before, or off.
+    /// [`Failure`]; automatic backups are then either as before, or off.
     pub async fn switch_on(
         &self,
         parent: &str,
@@ -104,6 +105,7 @@ impl AutoBackups {
         let parent = parent.to_owned();
         let since = self.clock.now().unix;
         let preparing = tokio::task::spawn_blocking(move || {
+            // Check that the folder can be written before asking for the passphrase.
             folders.create(&parent, 1)?;
             choose_folder(folders.as_ref(), &parent, &passphrase()?, since)
         });
@@ -114,6 +116,7 @@ impl AutoBackups {
         match vault.load(name).await.map_err(failed)? {
             Some(earlier) if earlier == secret => {}
             Some(earlier) => {
+                // Switch backups off first, so that a crash cannot leave the old settings with the new key.
                 self.folders.set_settings(None)?;
                 vault.replace(name, earlier, secret).await.map_err(failed)?;
             }
@@ -168,6 +171,7 @@ impl AutoBackups {
     fn view_of(&self, settings: AutoSettings) -> AutoBackupView {
         let state = self.folders.recorded_state();
         let now = self.clock.now().unix;
+        // Count the days since the last backup that is not dated in the future, or since backups were switched on.
         let mut times = [state.made_at, state.earlier_made_at].into_iter().flatten();
         let since = times.find(|at| !at.is_ahead_of(now));
         let days = now.0.saturating_sub(since.unwrap_or(settings.since).0) / DAY_MS;
@@ -182,6 +186,7 @@ impl AutoBackups {
         }
     }
 
+    /// Writes today's archive, and then the attached files that the folder lacks.
     async fn write_all(
         &self,
         unlocked: &Unlocked,
@@ -194,8 +199,8 @@ impl AutoBackups {
             folder.lock().map(|()| folder)
         };
         let folder: Arc<dyn BackupFolder> = progress.blocking(opening).await?.into();
-        // Take the fingerprint before the database is copied. A key that arrives in between then changes the
-        // fingerprint, and causes another backup.
+        // The fingerprint is a hash of which keys the profile holds. Take it before the database is copied. A key that
+        // arrives in between then changes the fingerprint, and causes another backup.
         let book = self.profile.read_book(None).await?;
         let fingerprint = fingerprint(&unlocked.settings, book.as_ref()).await?;
         drop(book);
@@ -217,6 +222,8 @@ impl AutoBackups {
             ..writing.await?
         };
         self.profile.record_backup(&made);
+        // Record the archive now, but without the fingerprint. That marks the backup as incomplete until its files are
+        // written too.
         let mut state = self.folders.recorded_state();
         if !state.is_of_day(made_at) {
             state.earlier_made_at = state.made_at;
@@ -225,6 +232,7 @@ impl AutoBackups {
         state.fingerprint = None;
         self.record_state(&state);
 
+        // Now bring the attached files beside the archives up to date.
         let census = self.profile.file_census(author).await?;
         let pass = Pass {
             now: made_at,
@@ -279,6 +287,7 @@ impl AutoState {
 }
 
 impl Unlocked {
+    /// Reads the keys from the vault. Fails if its backup key is missing, or is not the one that `settings` describe.
     async fn from_vault(vault: &dyn SecretVault, settings: AutoSettings) -> Result<Self, Failure> {
         let secret = vault.load(SecretName::Backup).await;
         let secret = secret.map_err(|error| of_vault(vault.kind(), &error))?;
@@ -297,8 +306,9 @@ impl Unlocked {
 
 /// Chooses the folder in `parent` and the key for a passphrase.
 ///
-/// A folder whose archives the passphrase opens keeps its key, so that its files go on counting. Another
-/// passphrase gets a folder of its own: the earlier one may hold the only copy of a file.
+/// If the passphrase opens the archives of an existing folder, that folder and its key are used again, so that its
+/// files need not be written anew. Another passphrase gets a folder of its own, because the earlier folder may hold the
+/// only copy of a file.
 fn choose_folder(
     folders: &dyn BackupFolders,
     parent: &str,
@@ -352,14 +362,18 @@ fn key_hash(key: &SecretBytes) -> String {
 
 /// A hash that changes whenever a new backup is needed for the sake of the keys.
 ///
-/// It covers the settings, the member keys and the owner keys. It also changes when this device or a further member key
-/// is admitted to a topic, because a member key is of no use without the log that admits it.
+/// It covers the settings, and the keys of private topics: the *member keys*, which give the user's devices access, and
+/// the *owner keys*. It also changes when this device or a further member key is admitted to a topic, because a
+/// restored member key is of no use without the membership log that admits it.
 async fn fingerprint(settings: &AutoSettings, book: &dyn TopicBook) -> Result<String, Failure> {
     let mut hasher = blake3::Hasher::new();
     hasher.update(settings.key_hash.as_bytes());
     hasher.update(&settings.since.0.to_be_bytes());
     let names = book.private_names().await?;
     for topic in BTreeSet::from_iter(names.into_iter().map(|(topic, _)| topic)) {
+        // Each fact is a tag and a key: 0 for "has the topic's secret", 1 for the owner key, 2 for a member key, and 3
+        // for a member key that was admitted. A topic changes its secret (its epoch) often, so which secrets it has is
+        // left out.
         let mut held = BTreeSet::<(u8, [u8; 32])>::new();
         for name in book.secret_names(topic).await? {
             held.extend(match name {
@@ -369,8 +383,8 @@ async fn fingerprint(settings: &AutoSettings, book: &dyn TopicBook) -> Result<St
                 GroupSecretName::Ticket(_) => None,
             });
         }
-        // The first member key is known to be admitted once the secret of an epoch has arrived. For a further key, only
-        // the log shows that: it then has a statement by that key.
+        // The first member key is known to be admitted once a secret of the topic has arrived. For a further key, only
+        // the membership log shows that: it then has a statement by that key.
         if held.iter().filter(|(kind, _)| *kind == 2).count() > 1
             && let Some(group) = book.group(topic).await?
         {
@@ -415,7 +429,7 @@ fn write_archive(
     }
 }
 
-/// Whether the disk of the backups is full, and not that of the profile.
+/// Whether a failure means that the disk of the backups is full, and not that of the profile.
 fn is_folder_full(failure: &Failure) -> bool {
     matches!(
         failure.problem.as_deref(),

@@ -9,10 +9,10 @@ use kukuri_domain::UnixMs;
 use super::{BackupFolder, ListedArchive};
 use crate::Failure;
 
-/// The archives that stay while the disk has room.
+/// The number of archives that are kept while the disk has room.
 pub(super) const ARCHIVES_KEPT: usize = 7;
 
-/// `2026-11-21.backup`, by UTC.
+/// The file name of the archive for the day of `at` in UTC, such as `2026-11-21.backup`.
 pub(super) fn archive_name(at: UnixMs) -> String {
     let at = i64::try_from(at.0).ok();
     let at = at.and_then(DateTime::from_timestamp_millis);
@@ -28,7 +28,7 @@ pub(super) fn remove_old(folder: &dyn BackupFolder, now: UnixMs) -> Result<(), F
     Ok(())
 }
 
-/// Deletes the oldest archive, unless it is the only one. Returns whether one went.
+/// Deletes the oldest archive, unless it is the only one. Returns whether it deleted one.
 pub(super) fn remove_oldest(folder: &dyn BackupFolder, now: UnixMs) -> Result<bool, Failure> {
     match list_daily(folder, now)?.as_slice() {
         [oldest, _, ..] => folder.remove_archive(&oldest.name).map(|()| true),
@@ -36,8 +36,9 @@ pub(super) fn remove_oldest(folder: &dyn BackupFolder, now: UnixMs) -> Result<bo
     }
 }
 
-/// Deletes the oldest archives until `bytes` are free, and none if that would not be enough. Returns whether they
-/// are free.
+/// Deletes the oldest archives until `bytes` are free on the disk, and returns whether they are.
+///
+/// It keeps the newest archive, and deletes nothing if deleting all the others would not be enough.
 pub(super) fn make_room(
     folder: &dyn BackupFolder,
     bytes: u64,

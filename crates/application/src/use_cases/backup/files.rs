@@ -1,7 +1,8 @@
 //! Chooses the attached files that a backup holds: those that the user posted from any device, or chose to keep.
 //!
 //! Other files can be fetched again from members, and would make a backup as large as the quota for files. They are
-//! included only if the user asks for all files, or if their topic was replaced by a new one and nobody serves them.
+//! included only if the user asks for all files, or if their topic was replaced by a new one after a theft, so that
+//! nobody serves them any more.
 
 use std::collections::BTreeSet;
 
@@ -15,8 +16,9 @@ use crate::{
 
 /// The files of a profile, as a backup sorts them.
 pub(super) struct Inventory {
-    /// The user's own and kept files, whether they are on this device or not.
+    /// The files that the user posted or chose to keep, whether they are on this device or not.
     own_or_kept: BTreeSet<FileId>,
+    /// The files of which this device has a complete copy.
     whole: BTreeSet<FileId>,
 }
 
@@ -46,7 +48,7 @@ impl Inventory {
         }
     }
 
-    /// What a backup with the files `included` holds and lacks. `None` if there is nothing to say.
+    /// Counts what a backup with the files `included` holds and lacks. Returns `None` if all counts are zero.
     pub(super) fn summary(&self, included: &BTreeSet<FileId>) -> Option<BackupFilesView> {
         let others = FileTotal::of(included.difference(&self.own_or_kept));
         let summary = BackupFilesView {
@@ -68,6 +70,7 @@ pub(super) fn changes_after_restore(
         let FileRecord { key, status, .. } = *record;
         match status {
             FileStatus::Whole if !included.contains(&key.file) => Some((key, FileChange::Lose)),
+            // A backup holds no partial download, so such a download starts from the beginning.
             FileStatus::Wanted | FileStatus::Stopped => {
                 Some((key, FileChange::Progress(PieceSet::empty(key.file))))
             }

@@ -1,8 +1,8 @@
 //! The ports to the folder of automatic backups, and the settings and state that a profile stores about it.
 //!
-//! The folder holds one archive for each day, and each attached file once beside them as a *sealed file*. The settings
-//! and the state are not in the database, so neither a backup nor a pairing carries them to another device. The methods
-//! block.
+//! The folder holds one archive for each day. Each attached file is stored once beside them, encrypted on its own, as a
+//! *sealed file*. The settings and the state are not in the database, so neither a backup nor a pairing carries them to
+//! another device. The methods block.
 
 use std::{
     collections::BTreeMap,
@@ -18,19 +18,20 @@ use crate::{
     ports::{BackupKey, KeyParams},
 };
 
-/// Called with the bytes of a file that are done. An error ends the work.
+/// A progress callback, which gets the number of bytes of a file that are done. Returning an error ends the work.
 pub type OnBytes<'a> = &'a mut dyn FnMut(u64) -> io::Result<()>;
 
 /// The settings of automatic backups. They exist only while those are on.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AutoSettings {
-    /// The folder of this device.
+    /// The folder that holds this device's backups.
     pub folder: String,
-    /// When they were switched on.
+    /// When automatic backups were switched on.
     pub since: UnixMs,
-    /// How the key in the vault derives from the passphrase.
+    /// The parameters, such as the salt, with which the backup key in the vault was derived from the passphrase.
     pub params: KeyParams,
-    /// A hash of that key. A backup under any other key would not open with the passphrase.
+    /// A hash of that key, by which the key in the vault is checked. A backup under any other key would not open with
+    /// the passphrase.
     pub key_hash: String,
     /// Whether the folder was on the profile's own disk when they were switched on.
     #[serde(default)]
@@ -45,7 +46,7 @@ pub struct AutoSettings {
 pub struct AutoState {
     /// When the newest backup was made.
     pub made_at: Option<UnixMs>,
-    /// When the last backup of another day was made. It stands in for `made_at` if the clock was wrong.
+    /// When the last backup of an earlier day was made. It stands in for `made_at` if the system clock was wrong.
     #[serde(default)]
     pub earlier_made_at: Option<UnixMs>,
     /// A hash of the newest backup's settings and keys. It is set only once that backup's files are written too.
@@ -57,7 +58,9 @@ pub struct AutoState {
     pub has_checked_files: bool,
 }
 
-/// The files that backups may have written to the folder, each with the time since which no event names it.
+/// The files that backups may have written to the folder.
+///
+/// The value is the time since which no event refers to the file any more, or `None` while one does.
 ///
 /// Only the files in this list are ever deleted from the folder, so losing the list loses no file.
 pub type FileLedger = BTreeMap<FileId, Option<UnixMs>>;
@@ -73,7 +76,7 @@ pub struct ListedArchive {
     pub bytes: u64,
 }
 
-/// The automatic backups of one profile.
+/// The port to one profile's automatic backups: their settings, their state and their folders.
 pub trait BackupFolders: Send + Sync {
     /// The settings; `None` while automatic backups are off.
     ///
@@ -99,7 +102,7 @@ pub trait BackupFolders: Send + Sync {
     /// Records the ledger. A failure is only logged.
     fn record_ledger(&self, ledger: &FileLedger);
 
-    /// Derives a key with these parameters, or with a new salt.
+    /// Derives the backup key from a passphrase with these parameters. With `None`, it uses a new salt.
     ///
     /// # Errors
     /// If the passphrase is empty.
@@ -109,8 +112,9 @@ pub trait BackupFolders: Send + Sync {
         params: Option<KeyParams>,
     ) -> Result<BackupKey, Failure>;
 
-    /// Makes a folder of this device in `parent` unless it exists, and returns its whole name. The first has the
-    /// `number` 1.
+    /// Makes this device's backup folder with that `number` in `parent` unless it exists, and returns its path.
+    ///
+    /// The numbers start at 1. Each passphrase gets a folder of its own.
     ///
     /// # Errors
     /// [`Code::NotFound`](crate::Code::NotFound) if `parent` is no folder; if it cannot be written.
@@ -119,7 +123,7 @@ pub trait BackupFolders: Send + Sync {
     /// Whether a folder is on the same disk as the profile.
     fn is_on_profile_disk(&self, folder: &str) -> bool;
 
-    /// The parameters of the key of each whole archive in a folder, the last name first.
+    /// Lists the key parameters of each complete archive in a folder, in descending order of the archives' names.
     ///
     /// # Errors
     /// If the disk fails.
@@ -128,15 +132,16 @@ pub trait BackupFolders: Send + Sync {
     /// Opens a folder of this device.
     ///
     /// # Errors
-    /// [`Code::NotFound`](crate::Code::NotFound) if it is absent, which it then stays.
+    /// [`Code::NotFound`](crate::Code::NotFound) if the folder is absent. It is never created here.
     fn open(&self, folder: &str, key: &BackupKey) -> Result<Box<dyn BackupFolder>, Failure>;
 }
 
-/// The open folder of a device, as one key sees it: archives, and sealed files.
+/// An open backup folder, with the archives and sealed files that one key decrypts.
 ///
-/// Anybody may have put anything there. Writing replaces a link, and never follows it.
+/// Its contents are not trusted, since anybody may have put anything there. Writing replaces a symbolic link, and never
+/// follows it.
 pub trait BackupFolder: SealedFiles + Sync {
-    /// Takes the folder for one backup until it is dropped, and removes what a crash has left there.
+    /// Locks the folder for one backup until this value is dropped, and removes what a crash has left there.
     ///
     /// # Errors
     /// [`Code::Busy`](crate::Code::Busy) while another backup has it.
@@ -148,7 +153,7 @@ pub trait BackupFolder: SealedFiles + Sync {
     /// Prepares to write or replace an archive.
     fn archive(&self, name: &str) -> Box<dyn ArchiveWriter>;
 
-    /// The whole archives that the key opens, by name.
+    /// Lists the complete archives that the key opens, sorted by name.
     ///
     /// # Errors
     /// If the disk fails.
@@ -160,10 +165,12 @@ pub trait BackupFolder: SealedFiles + Sync {
     /// If the disk fails.
     fn remove_archive(&self, name: &str) -> Result<(), Failure>;
 
-    /// Whether a file is sealed here, with the length that `packed_bytes` give. It reads none of them.
+    /// Whether the folder has this sealed file, with the length that `packed_bytes` implies. It reads no content.
     fn has_file(&self, file: FileId, packed_bytes: u64) -> bool;
 
-    /// Seals a packed file, given with its length. It gets its name only when it is on the disk.
+    /// Encrypts and stores a file in the format of `packing`, given with its length.
+    ///
+    /// The file gets its final name only once it is safely on the disk.
     ///
     /// # Errors
     /// If the disk, `packed` or `on_bytes` fails.

@@ -1,8 +1,9 @@
 //! Finds the private topics whose keys are in no backup of this device, so that the user can be warned.
 //!
-//! Each backup records the names of the keys that it holds (`SavedKeys`), and they are compared with the profile's. A
-//! restored device counts as having made no backup, because the passphrase and the folder of the one that it came from
-//! may be lost or stolen.
+//! These keys are the user's *member keys*, which give their devices access to a topic, and the *owner keys* of the
+//! topics that they founded. Each backup records the names of the keys that it holds (`SavedKeys`), and those are
+//! compared with the profile's. A restored device counts as having made no backup, because the passphrase and the
+//! folder of the backup that it came from may be lost or stolen.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -31,8 +32,10 @@ struct Unsaved {
 }
 
 impl AutoBackups {
-    /// The private topics whose keys are on this device only. Empty while automatic backups are on, which have
-    /// warnings of their own, and if the user wants no backup.
+    /// Lists the private topics with a key that is neither in a backup nor on another device.
+    ///
+    /// The list is empty if the user wants no backup, and while automatic backups are on, which have warnings of their
+    /// own.
     ///
     /// # Errors
     /// If the database or the settings cannot be read.
@@ -98,7 +101,7 @@ impl AutoBackups {
             let mut keys = names_of_keys(book.secret_names(topic.id).await?);
             match &saved {
                 Some(saved) => keys.retain(|key| !saved.has(topic.id, key)),
-                // Earlier releases recorded only the time of the last backup. If the topic was joined before it, that
+                // Older versions recorded only the time of the last backup. If the topic was joined before it, that
                 // backup has the owner key and one member key. Any further member key came later.
                 None if Some(topic.joined_at) <= last_made_at => {
                     keys.remove(OWNER_KEY);
@@ -142,7 +145,8 @@ impl SavedKeys {
 
 /// Names the owner key and the member keys among a topic's secrets.
 ///
-/// Returns none before the device was admitted and has an epoch's secret, since until then they are of no use.
+/// Returns an empty set until the device was admitted and has received a secret with which the topic is encrypted (an
+/// epoch's secret), since the keys are of no use before that.
 fn names_of_keys(secrets: Vec<GroupSecretName>) -> BTreeSet<String> {
     if !secrets
         .iter()
@@ -164,6 +168,7 @@ async fn is_talk(book: &dyn TopicBook, topic: TopicId) -> Result<bool, Failure> 
     Ok(name.is_some_and(|name| name.invited_to_talk().is_some()))
 }
 
+/// Whether this device syncs with another full device, which is one that gets copies of all the user's member keys.
 fn has_other_full_device(record: &Record, me: Option<DeviceId>) -> bool {
     let Some(id) = record
         .current

@@ -22,7 +22,7 @@ use crate::use_cases::profile::{ProfileFiles, StagedFiles};
 
 const HEADER_BYTES: usize = 32 + 8;
 
-/// The marks after a file.
+/// The byte after a file, which says whether it could be read and matched its hash.
 const DAMAGED: u8 = 0;
 const INTACT: u8 = 1;
 
@@ -31,11 +31,12 @@ pub(super) fn packed_bytes(file: FileId) -> u64 {
     HEADER_BYTES as u64 + file.size() + 1
 }
 
-/// Reads the files of a profile, one after the other.
+/// Produces the stream, by reading the files of a profile one after the other.
 pub(super) struct Packer<'a> {
     profile: &'a dyn ProfileFiles,
     waiting: BTreeSet<FileId>,
     header: Cursor<Vec<u8>>,
+    /// The file that is being packed, with its reader. The reader is `None` if the file is gone or could not be read.
     current: Option<(Body, Option<Box<dyn Read + Send>>)>,
     intact: BTreeSet<FileId>,
     /// Whether a damaged file is an error instead of a mark.
@@ -43,7 +44,7 @@ pub(super) struct Packer<'a> {
     has_failed: bool,
 }
 
-/// Checks the files of a stream that is written into it, and may stage them.
+/// Takes the stream as a writer, and checks each file. It can also store the files for a restore (*stage* them).
 pub(super) struct Unpacker {
     staged: Option<Arc<dyn StagedFiles>>,
     header: Vec<u8>,
@@ -118,12 +119,12 @@ impl<'a> Packer<'a> {
         &self.waiting
     }
 
-    /// The length of the stream, as long as nothing was read.
+    /// The length of the whole stream. It is valid only before the first read.
     pub(super) fn bytes(&self) -> u64 {
         self.waiting.iter().copied().map(packed_bytes).sum()
     }
 
-    /// The files that were read whole and had their hash.
+    /// Returns the files that were read completely and matched their hashes.
     pub(super) fn finish(self) -> BTreeSet<FileId> {
         self.intact
     }
@@ -137,6 +138,8 @@ impl Read for Packer<'_> {
             self.header = Cursor::new([&file.hash().0[..], &file.size().to_be_bytes()].concat());
             self.current = Some((Body::new(file), self.profile.open_file(file)));
         }
+        // Each call returns bytes of only one part: the rest of the header, the mark after the last byte of the file,
+        // or the file's next bytes.
         let read = self.header.read(buffer)?;
         if read > 0 || buffer.is_empty() {
             return Ok(read);
@@ -161,6 +164,7 @@ impl Read for Packer<'_> {
             tracing::warn!(%error, "failed to read a file for the backup");
             *source = None;
         }
+        // Pad an unreadable file with zeros, because the length of the stream is already fixed.
         if source.is_none() {
             buffer.fill(0);
         }
@@ -189,7 +193,8 @@ impl Unpacker {
         }
     }
 
-    /// The intact files. `None` if the stream is malformed, or a file does not have its hash.
+    /// Returns the intact files. Returns `None` if the stream is malformed, or a file that is marked as intact does not
+    /// match its hash.
     pub(super) fn finish(self) -> Option<BTreeSet<FileId>> {
         let is_complete = self.header.is_empty() && self.current.is_none();
         (is_complete && !self.is_damaged).then_some(self.intact)
@@ -226,6 +231,8 @@ impl Write for Unpacker {
         if bytes.is_empty() || self.is_damaged {
             return Ok(bytes.len());
         }
+        // Each call consumes bytes of only one part: the mark after a complete file, a file's bytes, or the next
+        // header.
         if let Some((body, out)) = self.current.take_if(|(body, _)| body.left == 0) {
             self.end_file(body, out, bytes[0])?;
             return Ok(1);

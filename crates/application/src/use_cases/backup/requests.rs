@@ -59,6 +59,7 @@ impl Local {
         }
     }
 
+    /// Records that the user wants no backup, which ends the warnings about a missing one.
     pub(crate) async fn decline_backups(&self) -> Result<(), Failure> {
         self.schedule()?.backups.decline()
     }
@@ -87,6 +88,7 @@ impl Local {
         self.schedule().map(Schedule::reload)
     }
 
+    /// Returns the task that makes automatic backups. A temporary profile has none.
     fn schedule(&self) -> Result<&Schedule, Failure> {
         let schedule = self.node()?.backups.as_ref();
         Ok(schedule.ok_or(OperationProblem::ThrowAwayProfile)?)

@@ -1,8 +1,9 @@
 //! Restores a backup into a new profile, which becomes another device of the same person.
 //!
 //! `Restore::open` unpacks the database and the files into a staging area, so that the user can see what the backup
-//! holds and name the devices that are lost. `Restore::finish` makes this device's keys, adds it to the private topics,
-//! and publishes the database last. Until then the profile looks empty, and the restore can be repeated.
+//! holds and name the devices that are lost. `Restore::finish` makes this device's keys, and adds it to the private
+//! topics. Its last step *publishes* the database, which moves it into the profile. Until then the profile looks empty,
+//! and the restore can be repeated.
 //!
 //! Must never touch a profile that was used, and never give this device the device keys of another one.
 
@@ -39,9 +40,9 @@ use crate::{
 /// Which existing profile a restore or a pairing may replace.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Replace {
-    /// None.
+    /// No existing profile may be replaced.
     Never,
-    /// One that was created but never used, as at the window's first start.
+    /// A profile may be replaced if it was created but never used, as at the desktop app's first start.
     Unused,
 }
 
@@ -78,8 +79,9 @@ pub async fn is_never_used(profile: &dyn ProfileFiles) -> Result<bool, Failure> 
     Ok(profile.state()?.has_database && profile.is_unused().await?)
 }
 
-/// Makes room for a restore or a pairing in a profile whose account nobody has used. Returns the folder in which that
-/// account is now. The caller holds the profile's lock.
+/// Moves a profile's unused account into a separate folder, so that a restore or a pairing can take its place.
+///
+/// Returns that folder. The caller holds the profile's lock.
 ///
 /// # Errors
 /// [`Code::ProfileExists`](crate::Code::ProfileExists) if the account was used.
@@ -107,8 +109,9 @@ pub struct Restore {
     book: Arc<dyn TopicBook>,
     database: Box<dyn StagedDatabase>,
     clock: Arc<dyn Clock>,
+    /// The names of the private topics that are joined in the backup. Topics that were left are missing here.
     names: HashMap<GroupId, TopicName>,
-    /// The backup itself, which becomes the profile's last one.
+    /// The description of this backup, which the profile records as its last one.
     backup: BackupView,
 }
 
@@ -151,6 +154,8 @@ impl Restore {
         }
         let (store, book) = database.open().await?;
         let census = FileCensus::of(store.as_ref(), book.as_ref(), author).await?;
+        // An automatic backup keeps its attached files beside the archive, while any other has them inside. In both
+        // cases, the database's file records must then be made to match the files that were restored.
         let (changes, files) = match beside.filter(|_| included.is_empty()) {
             Some(beside) => {
                 let staged = database.files().into();
@@ -223,7 +228,7 @@ impl Restore {
         })
     }
 
-    /// The earlier devices of this person that can read private topics.
+    /// Lists the user's devices that have access to a private topic in the backup. The user picks the lost ones.
     ///
     /// # Errors
     /// [`Failure`] when the database cannot be read.
@@ -259,9 +264,11 @@ impl Restore {
         Ok(devices.collect())
     }
 
-    /// Makes the keys of this device, adds it to the private topics, removes the lost devices, and
-    /// publishes the database. `lost` are some of [`devices`](Self::devices). The profile remembers them,
-    /// and its node removes them wherever it gets a key later.
+    /// Makes this device's keys, adds it to the private topics, removes the lost devices, and publishes the database.
+    ///
+    /// `lost` is a selection from [`devices`](Self::devices), and `loss` has the user's answers about what happened to
+    /// them. The profile remembers these devices, and its node also removes them from topics whose member key it gets
+    /// later.
     ///
     /// # Errors
     /// [`Failure`]; then the same backup can be restored again.
@@ -287,6 +294,7 @@ impl Restore {
             lost: lost.iter().map(|device| device.peer_id).collect(),
             files: self.backup.files,
         };
+        // The archive keeps the secrets of private topics outside its database. Store them under this device's key.
         for group in &self.contents.groups {
             let learned = GroupChange {
                 learned: group.secrets.clone(),
@@ -300,6 +308,8 @@ impl Restore {
             self.store.end_history(topic.id, now.unix).await?;
         }
         let lost = Vec::from_iter(lost.iter().map(|one| (one.device, one.peer_id)));
+        // After a theft, take a snapshot of the user's own topics. If one must be replaced because the thief has its
+        // owner key, only what the snapshot lists is copied.
         if !loss.is_wiped {
             let reports = Reports {
                 store: self.store.as_ref(),
@@ -318,6 +328,7 @@ impl Restore {
             let Some(name) = self.names.get(&group.group) else {
                 continue;
             };
+            // Use the member key from the backup to add this device to the topic, and to remove the lost ones.
             let mut membership = membership(me, group)?;
             membership.assume_compared_at(self.contents.made_at);
             match membership.restore(&lost, now) {
@@ -337,6 +348,7 @@ impl Restore {
         restored.topics.sort();
         restored.closed.sort();
         self.store.close().await?;
+        // Record that no key is backed up, because the passphrase of this backup may be lost or stolen.
         self.profile.record_saved_keys(&SavedKeys::default())?;
         self.database.publish()?;
         self.profile.record_backup(&self.backup);

@@ -1,8 +1,8 @@
 //! Writes, removes and restores the attached files that automatic backups keep beside their daily archives.
 //!
-//! Each file is sealed once, so that a daily backup need not write all of them again. It stays while an event names it,
-//! even if this device has evicted its own copy. The *ledger* lists the files that backups have written, and a file
-//! that is not in it must never be deleted.
+//! Each file is *sealed* (encrypted and stored) once, so that a daily backup need not write all of them again. It stays
+//! while an event *names* it, which means refers to it, even if this device has evicted its own copy to free disk
+//! space. The *ledger* lists the files that backups have written, and a file that is not in it must never be deleted.
 //!
 //! Must never restore a file that the restored database does not name, nor for a topic that never had it, where it
 //! would be served to the wrong people.
@@ -30,7 +30,8 @@ use crate::{
     views::{BackupFilesView, FileTotal, Step},
 };
 
-/// How long a file stays after it was deleted, overwritten or forgotten.
+/// How long a sealed file stays after the last event that named it was deleted or overwritten, or the user told kukuri
+/// to forget the file.
 const UNNEEDED_STAYS_MS: u64 = 30 * 24 * 60 * 60 * 1_000;
 
 /// The disk space that files leave free for the next archive, as a multiple of the last archive's size.
@@ -45,7 +46,7 @@ pub(super) struct Pass {
     pub(super) earlier_made_at: Option<UnixMs>,
     /// The size of today's archive.
     pub(super) archive_bytes: u64,
-    /// Whether to read the files that are sealed already. Otherwise only their lengths are compared.
+    /// Whether to read and verify the files that are already sealed. Otherwise only their lengths are compared.
     pub(super) reads_all: bool,
 }
 
@@ -56,18 +57,20 @@ pub(super) fn remove_unneeded(
     census: &FileCensus,
     pass: &Pass,
 ) -> Result<(), Failure> {
-    // If the last backup seems very long ago, this clock may be wrong. Then that gap counts towards the age of unneeded
-    // files only from tomorrow's backup on.
+    // If the last backup seems very long ago, the system clock may have jumped ahead. So measure the age of unneeded
+    // files only up to that backup today. The gap counts from tomorrow's backup on.
     let is_long_ago = |at: &UnixMs| pass.now.0.saturating_sub(at.0) >= UNNEEDED_STAYS_MS;
     let aged_until = pass.earlier_made_at.filter(is_long_ago).unwrap_or(pass.now);
     let before = folders.recorded_ledger();
     let mut ledger = before.clone();
     let recorded = files_where(&census.records, |_| true);
+    // Enter the files that are still named as needed, before any of them is written.
     for file in &census.named {
         if recorded.contains(file) || before.contains_key(file) {
             ledger.insert(*file, None);
         }
     }
+    // For each file that is no longer named, note since when, and delete it once that is long enough ago.
     for (file, since) in &before {
         if census.named.contains(file) {
             continue;
@@ -86,8 +89,9 @@ pub(super) fn remove_unneeded(
     Ok(())
 }
 
-/// Writes the own and kept files, and those of private topics, that the folder lacks. Returns all named
-/// files that it has then.
+/// Seals the files that the folder lacks: those that the user posted or chose to keep, and all of private topics.
+///
+/// Returns all files that an event names and that the folder has afterwards.
 ///
 /// # Errors
 /// [`BackupProblem::BackupDiskFull`] only after it has written the files that fit.
@@ -182,7 +186,7 @@ pub(super) fn is_intact(
     unpack(folder, file, Unpacker::checking(), on_bytes)
 }
 
-/// Writes a sealed file into `unpacker`. Returns whether all of it came, with its hash.
+/// Decrypts a sealed file into `unpacker`. Returns whether it was complete and matched its hash.
 pub(super) fn unpack(
     sealed: &dyn SealedFiles,
     file: FileId,
@@ -214,7 +218,7 @@ fn for_each_file(
     Ok(done)
 }
 
-/// Stages the sealed files that the database of a backup names. Returns those that were intact.
+/// Copies the sealed files that a backup's database names into the staging area of a restore. Returns the intact ones.
 pub(super) fn stage(
     sealed: &dyn SealedFiles,
     census: &FileCensus,
@@ -234,13 +238,14 @@ pub(super) fn stage(
 
 /// The changes that make the restored file records match the `staged` files.
 ///
-/// A file that is not backed up because it was deleted, overwritten or disappears is marked as evicted, so that it is
-/// not fetched again.
+/// A file that no lasting event names is not backed up: its message was deleted or will disappear, or its value was
+/// overwritten. It is marked as evicted, so that it is not fetched again.
 pub(super) fn changes_after_staging(
     census: &FileCensus,
     staged: &BTreeSet<FileId>,
 ) -> Vec<(FileKey, FileChange)> {
     let mut changes = changes_after_restore(&census.records, staged);
+    // The backup may have a file that the device itself had evicted or lacked. That file is complete again now.
     for record in restorable(census) {
         if !record.is_whole() && staged.contains(&record.key.file) {
             let at = record.used_at;
@@ -267,8 +272,9 @@ fn inventory(census: &FileCensus) -> Inventory {
 
 /// The file records that may be restored from the sealed files.
 ///
-/// A record whose file was not on the device at the backup counts only if it was evicted, own or kept, and no other
-/// topic has a record of that file. Anybody can post the hash of another topic's file.
+/// A record whose file was not on the device at the backup counts only if the file was evicted, posted by the user or
+/// marked to be kept, and no other topic has a record of it. Otherwise somebody could post the hash of a private
+/// topic's file in another topic, and be served that file after a restore.
 fn restorable(census: &FileCensus) -> Vec<&FileRecord> {
     let mut topics = BTreeMap::<FileId, usize>::new();
     for record in &census.records {

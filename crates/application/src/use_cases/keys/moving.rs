@@ -9,10 +9,10 @@ use thiserror::Error;
 
 use crate::ports::{KeyStore, SecretBytes, SecretName, SecretVault, Source, VaultError};
 
+/// The secrets that every profile has. The key of automatic backups is optional.
 const NAMES: [SecretName; 2] = [SecretName::Root, SecretName::Identity];
 
-/// Why the secrets were not moved. The old store holds them as before, and the profile still
-/// names it.
+/// Why the secrets were not moved. The old store holds them as before, and the profile still uses it.
 #[derive(Debug, Error)]
 pub enum MoveError {
     /// A store did not answer the question whether it has an entry.
@@ -112,8 +112,9 @@ pub async fn move_keys(
     Ok(Moved { leftover })
 }
 
-/// Removes from `other` what it still holds of the secrets that are in `kept`, which the profile
-/// uses. Other secrets are left alone.
+/// Removes from `other` any copies of the secrets in `kept`, the store that the profile uses.
+///
+/// A different secret under the same name is left alone.
 ///
 /// # Errors
 /// [`MoveError::Load`] and [`MoveError::Missing`] of `kept`, [`MoveError::Leftover`].
@@ -143,8 +144,9 @@ async fn load_all(vault: &dyn SecretVault) -> Result<Vec<(SecretName, SecretByte
     Ok(secrets)
 }
 
-/// Puts the secrets into the new store and reads them back. `copied` names those that were not
-/// there before.
+/// Puts the secrets into the new store and reads them back.
+///
+/// It adds each one that it creates to `copied`, so that the caller can remove those after a failure.
 async fn write(
     to: &dyn SecretVault,
     secrets: &[(SecretName, SecretBytes)],

@@ -1,4 +1,4 @@
-//! The requests that count the files which an erasure or the removal of a device would cost.
+//! The requests that count the files which could be lost by erasing a topic or the profile, or by removing a device.
 
 use kukuri_domain::{PeerId, TopicRef};
 

@@ -1,7 +1,8 @@
 //! The requests that found a private topic, make and list its invites, and join a topic by an invite.
 //!
 //! A *ticket* is the text of an invite. This file adds to it the addresses at which the newcomer can reach members.
-//! Must never put a ticket or a key into a log or an error.
+//! Each invite also has five *safety words*, which the two people compare by voice to rule out an impostor. Must never
+//! put a ticket or a key into a log message or an error.
 
 use kukuri_domain::{
     TopicName, TopicRef, UnixMs,
@@ -30,11 +31,13 @@ use crate::{
 
 /// The prefix of the record with the safety words of an invite that this device made; the invite's id follows.
 ///
-/// They are stored, and not derived from the log, because the log also has the invites of members' requests for a new
-/// key. An admin must hear the words of those from the member, and never see them on the screen.
+/// The words are stored, and not derived from the membership log, because that log also has invites that stand for
+/// members' requests for a new key after a theft. An admin must hear the words of those from the member, and never see
+/// them on the screen.
 const WORDS: RecordKey<String> = record_key("invite-words/").expendable();
 
 impl Local {
+    /// Lists the invites of a topic that can still be used, or with `all` also the ended, used and revoked ones.
     pub(crate) async fn list_invites(
         &self,
         topic: &TopicRef,
@@ -60,6 +63,9 @@ impl Local {
 }
 
 impl Running {
+    /// Founds a private topic called `name`.
+    ///
+    /// `local_name` is another name for it on this device, and `spelling` is the name as the user typed it.
     pub(crate) async fn create_private_topic(
         &self,
         name: TopicName,
@@ -91,6 +97,7 @@ impl Running {
         self.build_topic_view(&topic).await
     }
 
+    /// Makes an invite, and returns its ticket. With `once`, only one person can join by it.
     pub(crate) async fn create_invite(
         &self,
         topic: &TopicRef,
@@ -105,6 +112,7 @@ impl Running {
         if talks.iter().any(|talk| talk.topic == topic.keys().id) {
             return Err(TalkProblem::InviteToTalk { talk: topic.name() }.into());
         }
+        // The statement states its end in seconds, where 0 means never.
         let until = expires_at.map_or(0, UnixMs::secs);
         let Done::Invited(mut ticket) = group.command(Command::Invite { once, until }).await?
         else {
@@ -115,6 +123,7 @@ impl Running {
         let id = ticket.group;
         let invite = ticket.secret.key();
         let words = safety_words::derive(id, invite).await?;
+        // Find the new `Invite` statement, under whose id the label and the safety words are stored.
         let log = group.roster().await?.log;
         let statements = log.iter().flat_map(|log| log.statements());
         let mut invites = statements.filter(
@@ -134,10 +143,12 @@ impl Running {
             once,
             expires_at,
             words,
+            // Only an invite that expires gets a rendezvous point, at which the newcomer can find any member.
             has_meeting_place: until != 0,
         })
     }
 
+    /// Whether this node is on the loopback interface, as in tests. Only then may tickets name loopback addresses.
     pub(crate) async fn is_on_loopback(&self) -> bool {
         is_on_loopback(self.network.as_ref()).await
     }

@@ -1,7 +1,7 @@
 //! The requests that export, forget and import the *owner key* of a private topic, which names and removes its admins.
 //!
 //! With an imported key, an owner who is no longer a member can join again. A key can still be exported after its topic
-//! was left. Must never put a key into a log or an error.
+//! was left. Must never put a key into a log message or an error.
 
 use kukuri_domain::{
     TopicId, TopicRef,
@@ -19,7 +19,7 @@ use crate::{
     },
 };
 
-/// The topic of an owner key.
+/// The topic whose owner key a request is about. A joined one runs, while the key of a left one is only stored.
 enum KeyTopic {
     Joined(GroupHandle),
     Left(TopicId),
@@ -37,6 +37,7 @@ impl Running {
         let mut key = key.ok_or_else(|| MemberProblem::OwnerKeyElsewhere {
             topic: topic.clone(),
         })?;
+        // The exported text lists members, through which the owner can join again. Add their addresses.
         if let Some(way) = &mut key.way_back {
             let is_on_loopback = self.is_on_loopback().await;
             add_addresses(self.network.as_ref(), &mut way.peers, is_on_loopback).await;
@@ -59,10 +60,12 @@ impl Running {
     pub(crate) async fn take_owner_key(&self, topic: &TopicRef, key: &str) -> Result<(), Failure> {
         let mut key = Box::new(OwnerKey::parse(key)?);
         let is_on_loopback = self.is_on_loopback().await;
+        // Drop the addresses that a ticket could not name either, so that a forged file cannot make the node dial them.
         for spec in key.way_back.iter_mut().flat_map(|way| &mut way.peers) {
             spec.addresses
                 .retain(|address| Ticket::may_name(address, is_on_loopback));
         }
+        // If the topic is joined, it only has to store the key.
         let failure = match self
             .run_command(topic, Command::TakeOwnerKey(key.clone()))
             .await
@@ -70,8 +73,8 @@ impl Running {
             Err(failure) if matches!(failure.code, Code::NotJoined | Code::NotPrivate) => failure,
             taken => return taken,
         };
-        // The topic is not joined. The user must have named it by its original name, or by the name that it had in this
-        // profile before it was left.
+        // The topic is not joined, so join it by means of the key. The user must have named it by its original name, or
+        // by the name that it had in this profile before it was left.
         let id = key.group.local_id();
         let left = self.stored.list_left_topics().await?;
         let former = left.into_iter().find(|left| left.id == id);
@@ -83,6 +86,7 @@ impl Running {
         apart(async move { Ok(engine.reclaim(key, name).await.map(drop)?) }).await
     }
 
+    /// Resolves `topic` among the joined private topics, and then among those that were left.
     async fn find_key_topic(&self, topic: &TopicRef) -> Result<KeyTopic, Failure> {
         let failure = match self.resolve_handle(topic).await {
             Ok(joined) => match group_of(&joined) {

@@ -1,4 +1,4 @@
-//! The requests that show which members of private topics are online, and that share typing and reading.
+//! The requests that show which members of private topics are online, and that tell them when the user types or reads.
 //!
 //! A *read mark* tells an author that the user has read all their posts up to a time. A *late* post is one that arrived
 //! after the user had read past its position. It is still unread, so no read mark may cover it.
@@ -40,6 +40,7 @@ impl Running {
         Ok(())
     }
 
+    /// Sets whether the members are told when the user types.
     pub(crate) async fn share_typing(&self, is_on: bool) -> Result<(), Failure> {
         Ok(self.engine.presence().set_shares_typing(is_on).await?)
     }
@@ -49,6 +50,7 @@ impl Running {
         Ok(())
     }
 
+    /// Sets whether the members are told what the user has read.
     pub(crate) async fn share_reading(&self, is_on: bool) -> Result<(), Failure> {
         Ok(self.engine.presence().set_shares_reading(is_on).await?)
     }
@@ -69,8 +71,8 @@ impl Running {
 
     /// Tells the members of a private topic that the user has read it on this device, as far as `up_to`.
     ///
-    /// `were_late` are its late posts from before this reading. What was read on a paired device must never be shared
-    /// here, because that device has its own setting for sharing.
+    /// `were_late` lists the posts that were late and unread until now. What was read on another of the user's devices
+    /// must never be shared from here, because that device has its own setting for sharing.
     pub(crate) async fn share_read_marks(
         &self,
         topic: &TopicHandle,
@@ -81,6 +83,7 @@ impl Running {
             return Ok(());
         };
         let reader = self.stored.profile.author;
+        // Use the greatest id as the bound, so that the page includes the post at `up_to` itself.
         let id = EventId([u8::MAX; 32]);
         let page = Page {
             before: Some(EventOrder { id, ..up_to }),

@@ -17,6 +17,7 @@ use crate::{
 };
 
 impl Local {
+    /// Lists the removals in a private topic's membership log, also without a running node. `None` for a public topic.
     pub(crate) async fn list_removals(
         &self,
         topic: &TopicRef,
@@ -48,10 +49,12 @@ impl Local {
         let me = &self.stored().profile;
         let mut view = members::members(&roster);
         view.access = Some(members::access(&roster, me.author, me.peer_id));
+        // The presence service may have seen a device more recently than the topic has.
         let seen = self.node()?.engine.presence().last_seen_in(id);
         for device in view.members.iter_mut().flat_map(|it| &mut it.devices) {
             device.last_seen = device.last_seen.max(seen.get(&device.peer_id).copied());
         }
+        // The rest fills in the display name of every person whom the view mentions.
         let mut names = NameCache::of(self.stored());
         let members = view.members.iter_mut().map(|member| &mut member.author);
         for author in members.chain(&mut view.left).chain(&mut view.locked_out) {

@@ -34,7 +34,7 @@ impl Progress {
     /// Reports how far a step is.
     ///
     /// # Errors
-    /// Once it is cancelled, so that a loop that copies ends between two pieces.
+    /// Fails once the operation is cancelled, so that a loop that copies data stops between two chunks.
     pub fn report(&self, step: Step, done: u64, total: u64) -> io::Result<()> {
         self.set(step, done, total);
         if self.cancel.is_cancelled() {
@@ -55,6 +55,7 @@ impl Progress {
         Ok(())
     }
 
+    /// Reports how far a step is, without checking for a cancellation.
     pub(crate) fn set(&self, step: Step, done: u64, total: u64) {
         self.state.send_replace(ProgressView { step, done, total });
     }

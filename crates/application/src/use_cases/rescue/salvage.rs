@@ -30,7 +30,8 @@ pub trait Salvager: Send + Sync {
     /// Moves the database and all complete files out of the way.
     ///
     /// `has_all_names` says whether the names of all private topics could be read. If not, and the profile has no
-    /// separate copy of them, it records that some private names are unknown.
+    /// separate copy of them, it records that some private names are unknown. The node needs to know that, because it
+    /// must not take a private topic's name for that of a public topic.
     fn set_aside(&self, has_all_names: bool) -> Result<SetAside, Failure>;
 
     /// Moves back those of `files` that were ever set aside. Returns how many others stay aside.

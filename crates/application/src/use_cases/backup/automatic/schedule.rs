@@ -1,6 +1,6 @@
 //! Decides when a running node makes its automatic backups: once a day, and soon after its keys have changed.
 //!
-//! A change is noticed by a *fingerprint*, a hash of the backup's settings and of which keys the profile holds. While
+//! A change is detected by a *fingerprint*, a hash of the backup's settings and of which keys the profile holds. While
 //! automatic backups are off, this task has no timer and follows no event.
 
 use std::{pin::pin, sync::Arc, time::Duration};
@@ -39,6 +39,7 @@ pub(crate) struct Schedule {
     pub(crate) files: BackedUpFiles,
     engine: Engine,
     book: Arc<dyn TopicBook>,
+    /// Notified when the settings may have changed.
     switched: Arc<Notify>,
 }
 
@@ -76,7 +77,7 @@ impl Schedule {
         }
     }
 
-    /// Reads the settings again.
+    /// Makes the running task read the settings again, after they were changed.
     pub(crate) fn reload(&self) {
         self.switched.notify_one();
     }
@@ -123,9 +124,11 @@ impl Schedule {
         let fingerprint = fingerprint(&settings, self.book.as_ref()).await?;
         let state = self.backups.folders.recorded_state();
         let now = self.backups.clock.now().unix;
+        // Today's backup is complete and has all keys, so the next one is due at midnight (UTC).
         if state.is_of_day(now) && state.fingerprint.as_ref() == Some(&fingerprint) {
             return Ok(Duration::from_millis(DAY_MS - now.0 % DAY_MS));
         }
+        // After a failure, wait for the time of the retry, unless the keys or the settings have changed since.
         if let Some((failed, at)) = &run.retry
             && *failed == fingerprint
             && Instant::now() < *at
@@ -139,7 +142,7 @@ impl Schedule {
             _ => WAIT_MAX,
         });
         run.retry = delay.map(|delay| (fingerprint, Instant::now() + delay));
-        // Look again, because keys may have come meanwhile.
+        // Check again at once, because the profile may have gained keys during the backup.
         Ok(Duration::ZERO)
     }
 
@@ -182,6 +185,7 @@ impl Schedule {
         }
     }
 
+    /// Waits until the settings or the keys may have changed.
     async fn woken(&self, changed: &Notify) {
         tokio::select! {
             biased;
@@ -200,8 +204,8 @@ impl Schedule {
 
 /// Whether an event may mean that the profile has gained or lost keys.
 ///
-/// Following the logs is not enough: a topic stores its first keys before it runs, so no change of its log announces
-/// them.
+/// Watching the membership logs is not enough: a topic stores its first keys before it runs, so no change of its log
+/// signals them.
 fn may_change_keys(_: &TopicName, event: &TopicEvent) -> bool {
     matches!(
         event,

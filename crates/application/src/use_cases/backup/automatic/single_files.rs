@@ -1,8 +1,8 @@
 //! Saves a single file to the folder of automatic backups, or reads one back from there.
 //!
-//! `use_cases::files` saves a private file here before it evicts it, and reads it back when it is wanted again. This
-//! takes no lock on the folder, so it also works during the daily backup. Must never wait without a time limit for the
-//! backup's disk, which may hang.
+//! `use_cases::files` saves a private topic's file here before it evicts it to free disk space, and reads it back when
+//! it is needed again. This takes no lock on the folder, so it also works during the daily backup. Must never wait
+//! without a time limit for the backup's disk, which may hang.
 
 use std::{
     io::{self, Write},
@@ -34,17 +34,17 @@ use crate::{
 /// How long a disk may take to wake up and answer.
 const ANSWER_WITHIN: Duration = Duration::from_secs(30);
 
-/// The speed of the slowest disk that is waited for.
+/// The lowest disk speed that the time limit for saving a file allows for.
 const BYTES_PER_SECOND_LEAST: u64 = 1 << 20;
 
 /// The chunks of a file that are buffered between the backup's disk and the profile's: about 1 MB.
 const CHUNKS_AHEAD: usize = 16;
 
-/// The sealed files of a running node's automatic backups. Cheap to clone.
+/// Gives a running node access to the encrypted files in the folder of its automatic backups. Cheap to clone.
 #[derive(Clone)]
 pub(crate) struct BackedUpFiles {
     backups: AutoBackups,
-    /// The vault as the start of the node has opened it, so that nobody has to type a passphrase.
+    /// The vault that the node opened at its start, so that nobody has to type its passphrase again.
     vault: Arc<dyn SecretVault>,
     /// The keys, read from the vault once, because a keyring may be locked later.
     unlocked: Arc<Mutex<Option<Unlocked>>>,
@@ -69,10 +69,10 @@ impl BackedUpFiles {
         }
     }
 
-    /// Makes sure that the backup has an intact copy of a file that is here. Does nothing while backups are off.
+    /// Makes sure that the backup has an intact copy of a file on this device. Does nothing while backups are off.
     ///
     /// # Errors
-    /// If their disk is absent, full or too slow.
+    /// If the backup's disk is absent, full or too slow.
     pub(crate) async fn save(&self, file: FileId) -> Result<(), Failure> {
         let Some(folder) = self.open().await? else {
             return Ok(());
@@ -89,10 +89,10 @@ impl BackedUpFiles {
         within(ANSWER_WITHIN + transfer, saving).await
     }
 
-    /// Begins to read a file. `None` if backups are off, or lack it.
+    /// Begins to read a file from the backup. Returns `None` if backups are off, or the backup lacks the file.
     ///
     /// # Errors
-    /// If their disk is absent.
+    /// If the backup's disk is absent.
     pub(crate) async fn read(&self, file: FileId) -> Result<Option<Chunks>, Failure> {
         let Some(folder) = self.open().await? else {
             return Ok(None);
