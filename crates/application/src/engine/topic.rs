@@ -165,19 +165,15 @@ impl TopicHandle {
         Ok(copies)
     }
 
-    /// Like [`post`](Self::post), with another post in it. Without words it is a repost.
-    ///
-    /// # Errors
-    /// [`PostError`]; then the post is not stored.
-    pub async fn quote(
+    /// Signs a quote for [`submit`](Self::submit). Without words it is a repost.
+    pub(crate) async fn sign_quote(
         &self,
         quoted: Quoted<'_>,
         words: &str,
         timer: Option<Timer>,
-    ) -> Result<Posted, PostError> {
-        let at = self.next_own_time();
-        let draft = Draft::quote(self.keys.tag(), quoted, words, at).with_timer(timer);
-        self.publish(draft).await
+    ) -> Result<SignedEvent, PostError> {
+        let draft = Draft::quote(self.keys.tag(), quoted, words, self.next_own_time());
+        Ok(self.ports.identity.sign(draft.with_timer(timer)).await?)
     }
 
     /// Reacts to a post of the topic with a sign or a short word.

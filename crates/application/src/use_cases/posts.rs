@@ -7,4 +7,5 @@ pub(crate) mod forward;
 mod quote;
 pub(crate) mod read;
 pub(crate) mod search;
+mod send;
 mod write;

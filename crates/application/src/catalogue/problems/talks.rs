@@ -40,8 +40,8 @@ problems! {
             "そのリクエストはもうデータベースにありません",
             remedy = TalkRemedy::AskToBeInvited;
         TalkNotOpen { lines: usize, chars: usize } => Refused,
-            "until this direct message opens, you can send {lines} messages of up to {chars} characters, without files or replies",
-            "このダイレクトメッセージが始まるまでに送れるのは、{chars} 文字までのメッセージ {lines} 件です。ファイルと返信は送れません";
+            "until this direct message opens, you can send {lines} messages of up to {chars} characters, without files, replies or quotes",
+            "このダイレクトメッセージが始まるまでに送れるのは、{chars} 文字までのメッセージ {lines} 件です。ファイル、返信、引用は送れません";
         NotesAreNotSafe => Refused,
             "a lost device can still read your notes; first remove it on a full device",
             "なくしたデバイスがまだメモを読めます。先に全機能のデバイスでそのデバイスを外してください";

@@ -1,10 +1,11 @@
 //! Reads pages of posts, threads and single posts.
 
-use kukuri_domain::{AuthorId, EventId, EventOrder, EventRef, TopicRef, UnixMs};
+use kukuri_domain::{AuthorId, EventId, EventOrder, EventRef, TopicId, TopicRef, UnixMs};
 use serde::{Deserialize, Serialize};
 
 use crate::{
     Code, Failure,
+    catalogue::problems::PostProblem,
     ports::{JoinedTopic, Page},
     use_cases::{
         context::{Local, PAGE_POSTS_MAX, Stored},
@@ -258,6 +259,33 @@ impl Stored {
             posts.sort_by_key(|post| (post.event.id() != root, post.event.order()));
         }
         Ok(posts)
+    }
+
+    /// Finds the post that a quote or a forward of `id` copies: that post, or the original if it is a repost.
+    /// `holder` is the topic of the store that has `id`. Also returns whether the original is from another topic.
+    pub(super) async fn find_copyable(
+        &self,
+        topic: &JoinedTopic,
+        holder: TopicId,
+        id: EventId,
+    ) -> Result<(PostView, bool), Failure> {
+        let post = self.get_stored_posts(holder, vec![id]).await?.pop();
+        let mut post = post.ok_or_else(|| Failure::no_post(&topic.name, id.into()))?;
+        let is_repost = post.deleted_at.is_none() && post.words().is_empty();
+        let mut is_foreign = false;
+        if let Some(quote) = post.quote.take_if(|_| is_repost) {
+            is_foreign = quote.from.is_some();
+            let missing = || Failure::no_post(&topic.name, quote.id.into());
+            post = *quote.post.ok_or_else(missing)?;
+        }
+        if post.deleted_at.is_some() {
+            let id = post.event.id();
+            return Err(PostProblem::PostDeleted { id }.into());
+        }
+        if post.event.expires_at().is_some() {
+            return Err(PostProblem::CopyOfExpiringPost.into());
+        }
+        Ok((post, is_foreign))
     }
 
     /// A post of either topic: whoever names it wants it, also from outside the circle.

@@ -12,7 +12,7 @@ use crate::{
     engine::{
         GroupHandle, PostError, TopicHandle,
         talks::{
-            Talk, all_talks,
+            Talk, all_talks, find_talk,
             first_messages::{MESSAGES_MAX, TEXT_CHARS_MAX},
             unsent::{UnsentMessage, all_unsent, unsent_in},
         },
@@ -160,12 +160,12 @@ impl Talks {
     }
 
     /// The talk with another person that this topic is.
-    async fn talk_of(&self, topic: &TopicHandle) -> Result<Option<Talk>, Failure> {
+    pub(super) async fn talk_of(&self, topic: &TopicHandle) -> Result<Option<Talk>, Failure> {
         if topic.group().is_none() {
             return Ok(None);
         }
-        let mut talks = all_talks(self.ports.store.as_ref()).await?.into_iter();
-        Ok(talks.find(|talk| talk.topic == topic.keys().id && talk.person != self.me()))
+        let talk = find_talk(self.ports.store.as_ref(), topic.keys().id).await?;
+        Ok(talk.filter(|talk| talk.person != self.me()))
     }
 
     async fn sign_at(

@@ -12,7 +12,7 @@ use tokio::{sync::Notify, time::sleep};
 use super::{JoinedTalk, Talks};
 use crate::{
     Failure,
-    engine::requests::all_sent,
+    engine::{TopicHandle, requests::all_sent},
     engine::talks::{
         Talk,
         first_messages::{MESSAGES_MAX, Message, ReceivedMessages, Sealed, list_received, post_at},
@@ -89,10 +89,12 @@ impl Talks {
 
     /// Sends the messages of a topic at once, if it is a talk that has not opened: the node may end with the
     /// command that wrote one. After a failure the next review tries again.
-    pub(crate) async fn send_first_messages_of(&self, topic: TopicId) {
+    pub(crate) async fn send_first_messages_of(&self, topic: &TopicHandle) {
         let sending = async {
-            for joined in self.list_joined(|talk| talk.topic == topic).await? {
-                self.send_first_messages(&joined).await?;
+            if let Some(talk) = self.talk_of(topic).await? {
+                for joined in self.list_joined(|it| it.topic == talk.topic).await? {
+                    self.send_first_messages(&joined).await?;
+                }
             }
             Ok::<_, Failure>(())
         };

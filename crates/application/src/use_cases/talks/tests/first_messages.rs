@@ -142,6 +142,32 @@ async fn two_who_never_meet_converse_and_later_have_each_message_once() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_forward_waits_in_an_accepted_talk_as_a_post_does() {
+    let hub = Hub::new();
+    let (ann, bob, _cleo) = three(&hub).await;
+    let (ann, bob) = asked(&hub, ann, bob).await;
+    accept_request(&bob).await;
+    let client = &bob.client;
+    let original = client.post(lobby(), "market at nine").await;
+    let id = original.expect("posted").event.id();
+
+    let forwarded = client.forward(lobby(), id, name("@ann"), None, false, false);
+    forwarded.await.expect("it waits");
+    let quoted = client.quote(lobby(), id, "see", Some(name("@ann").into()));
+    let refusal = quoted.await.expect_err("a quote cannot wait");
+    assert!(refusal.in_one_line().contains("until this direct message opens"));
+    assert_eq!(
+        bob.messages("@ann").await,
+        ["Ann: one", "Ann: two", "Bob: market at nine"]
+    );
+
+    sleep(SETTLE).await;
+    let ann = Person::come_back(ann, &hub).await;
+    sleep(SETTLE).await;
+    assert_eq!(ann.texts("@bob").await, ["market at nine", "two", "one"]);
+}
+
+#[tokio::test(start_paused = true)]
 async fn messages_of_both_are_renewed_with_the_request() {
     let hub = Hub::new();
     let (ann, bob, cleo) = three(&hub).await;
