@@ -187,6 +187,19 @@ pub trait EventLog: Send + Sync {
         limit: u32,
     ) -> Result<BTreeMap<EventId, Vec<Receipt>>, StoreError>;
 
+    /// Those of `ids` that this device wrote. The author does not tell that: the user's other devices sign with the
+    /// same key, and so does a thief of one.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn written_here(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+    ) -> Result<BTreeSet<EventId>, StoreError> {
+        Ok(self.receipts(topic, ids, 0).await?.into_keys().collect())
+    }
+
     /// Own [live](Self::get_live) events that were never broadcast to anyone and have no receipt, oldest
     /// first, at most `limit`. The cost does not grow with those that remain.
     ///

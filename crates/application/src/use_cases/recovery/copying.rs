@@ -49,14 +49,12 @@ impl Recovery {
         };
         let mut photos = store.photo_events().await?;
         photos.retain(|(of, event)| *of == old && event.photo_of() == Some(PhotoOf::Topic));
-        // Take the newest photo that the report lists or that was set on this device. The store answers `receipts` only
-        // for events that were written on this device, so that query identifies them.
-        let own = store
-            .receipts(old, photos.iter().map(|(_, it)| it.id()).collect(), 1)
-            .await?;
+        // Take the newest photo that the report lists or that was set on this device.
+        let ids = photos.iter().map(|(_, it)| it.id()).collect();
+        let own = store.written_here(old, ids).await?;
         let photos = photos.into_iter().map(|(_, event)| event);
         let photos =
-            photos.filter(|it| report.photos.contains(&it.id()) || own.contains_key(&it.id()));
+            photos.filter(|it| report.photos.contains(&it.id()) || own.contains(&it.id()));
         match photos.max_by_key(SignedEvent::order) {
             Some(photo) => Box::pin(files.copy_topic_photo(old, &photo, new)).await,
             None => Ok(()),

@@ -156,14 +156,13 @@ impl Stored {
                 .iter()
                 .map(|post| post.event.id())
                 .chain(quoted.map(|quote| quote.id));
-            // The store answers `receipts` only for events that were written on this device, so this identifies them.
-            let own = self.store.receipts(old, ids.collect(), 1).await?;
+            let own = self.store.written_here(old, ids.collect()).await?;
             let Words { en, ja } = notice_text();
             // A post is doubtful if its author wrote a notice, and it arrived, is dated or was edited after the theft
             // was reported. Only an edit counts against a post of this device, or against the post that accompanies the
             // notice.
             let is_doubtful = |post: &PostView| {
-                let is_harmless = own.contains_key(&post.event.id())
+                let is_harmless = own.contains(&post.event.id())
                     || [&*en, &*ja].contains(&post.event.content());
                 let came_at = (!is_harmless).then(|| post.received_at.max(post.event.order().at()));
                 let changed_at = came_at.max(post.edited.as_ref().map(|edit| edit.at));

@@ -62,13 +62,10 @@ impl Stored {
                 by: self.get_author(write.author()).await?,
                 revision: write.id(),
             });
-            // A thief writes in the user's name too. Only an event that was written here has a list of receipts.
-            let is_new = notices.seen_change != Some(write.id())
-                && self
-                    .store
-                    .receipts(view.id, vec![write.id()], 1)
-                    .await?
-                    .is_empty();
+            // A thief writes in the user's name too. So only a change that this device made needs no notice.
+            let id = write.id();
+            let is_new = notices.seen_change != Some(id)
+                && self.store.written_here(view.id, vec![id]).await?.is_empty();
             view.timer_change = is_new.then(|| timer.clone());
             view.timer = (timer.duration_ms > 0).then_some(timer);
         }

@@ -32,6 +32,7 @@ where
     missing_and_get_divide_the_ids(&*make().await).await;
     own_events_count_where_they_are(&*make().await).await;
     receipts_name_the_holders_of_own_events(&*make().await).await;
+    only_local_commits_are_written_here(&*make().await).await;
     unsent_events_are_the_own_ones_that_nobody_got(&*make().await).await;
     large_batches_are_taken(&*make().await).await;
     a_closed_store_says_so(&*make().await).await;
@@ -348,6 +349,21 @@ async fn receipts_name_the_holders_of_own_events(store: &impl EventLog) {
     assert_eq!(holders(TOPIC, 9).await, expected);
     assert_eq!(holders(TOPIC, 1).await, [one.clone(), one, nobody, None]);
     assert_eq!(holders(OTHER, 9).await, [None, None, None, None]);
+}
+
+async fn only_local_commits_are_written_here(store: &impl EventLog) {
+    // The first has a receipt, the second has none, the third came from a peer, and the last is not stored.
+    let events = events(4);
+    let all = ids(&events);
+    put(store, TOPIC, &events[..2], Origin::Local).await;
+    put(store, TOPIC, &events[2..3], Origin::Peer).await;
+    let held = store.record_held(TOPIC, PeerId([3; 32]), vec![all[0]]);
+    held.await.expect("record_held");
+
+    let here = store.written_here(TOPIC, all.clone()).await;
+    assert_eq!(here.expect("read"), BTreeSet::from([all[0], all[1]]));
+    let elsewhere = store.written_here(OTHER, all).await;
+    assert_eq!(elsewhere.expect("read"), BTreeSet::new());
 }
 
 async fn unsent_events_are_the_own_ones_that_nobody_got(store: &impl EventLog) {
