@@ -16,11 +16,11 @@ use serde::{Deserialize, Serialize};
 
 use crate::engine::talks::Talk;
 
-pub(crate) use sent::{SentRequest, all_sent};
+pub(crate) use sent::{Attempt, SentRequest, all_sent};
 pub(super) use taking::Taken;
 pub(crate) use taking::all_received;
 
-const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
+pub(crate) const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
 /// For how long a declined request hides further ones.
 pub(crate) const DECLINED_MS: u64 = 30 * DAY_MS;

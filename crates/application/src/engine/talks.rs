@@ -41,6 +41,18 @@ pub(crate) struct Talk {
     pub(crate) lost: BTreeSet<PeerId>,
 }
 
+impl Talk {
+    pub(crate) fn new(topic: TopicId, person: AuthorId) -> Self {
+        Self {
+            topic,
+            person,
+            asked_at: None,
+            moved_from: None,
+            lost: BTreeSet::new(),
+        }
+    }
+}
+
 /// The topics of two that this profile has or had.
 pub(crate) async fn all_talks(store: &dyn EntryStore) -> Result<Vec<Talk>, StoreError> {
     LocalReader::new(store).list_values(TALK).await

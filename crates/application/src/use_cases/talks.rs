@@ -33,19 +33,18 @@ use crate::{
     Failure,
     catalogue::problems::TalkProblem,
     engine::{
-        Engine, GroupHandle, Ports, TopicHandle, is_on_loopback,
+        Engine, Ports, TopicHandle, is_on_loopback,
         local::LocalEntries,
-        requests::{Answer, ReceivedRequest, all_received, newest_request},
+        requests::{Answer, DAY_MS, ReceivedRequest, all_received, newest_request},
         talks::{Talk, all_talks},
         topic_names::{Naming, notes_name},
     },
     use_cases::{files::Library, recovery::Recovery},
     views::Standing,
 };
+use answering::standing_in;
 use carriers::{Carrier, Carriers, Route};
 use joined::{JoinedTalk, Phase, Reaction};
-
-const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
 /// The talks of this profile. Cheap to clone.
 #[derive(Clone)]
@@ -248,13 +247,7 @@ impl Talks {
         let founded = TopicName::of_talk(person);
         let name = self.name_for(person).await?;
         let topic = Box::pin(self.engine.found_as(&founded, Naming::Like(name))).await?;
-        let talk = Talk {
-            topic: topic.keys().id,
-            person,
-            asked_at: None,
-            moved_from: None,
-            lost: Default::default(),
-        };
+        let talk = Talk::new(topic.keys().id, person);
         let sending = async {
             self.local().store_talk(&talk).await?;
             self.send_request(person, &topic, through).await
@@ -286,19 +279,15 @@ impl Talks {
         if talks.iter().all(|talk| talk.topic != id) {
             let unread = others.iter().find(|other| other.phase == Phase::Unanswered);
             let talk = Talk {
-                topic: id,
-                person,
-                asked_at: None,
                 moved_from: unread.map(|other| other.talk.topic),
-                lost: Default::default(),
+                ..Talk::new(id, person)
             };
             self.local().store_talk(&talk).await?;
         }
         let others = others.into_iter().map(|other| other.talk.topic).collect();
         self.leave_all(others).await?;
         // An earlier try may have joined it and then failed to record the answer.
-        let is_in =
-            |topic: &TopicHandle| topic.group().map(GroupHandle::standing) == Some(Standing::In);
+        let is_in = |topic: &TopicHandle| standing_in(topic) == Some(Standing::In);
         let topic = match self.engine.topic(&id).filter(is_in) {
             Some(topic) => topic,
             None => {

@@ -1,6 +1,8 @@
-//! A request that this person sent: to a talk until that opens, to another topic until it has arrived.
+//! The requests that this person has sent, as this profile has stored them.
 //!
-//! Must never tell a declined request from an unanswered one: only a receipt counts.
+//! The entry lets `use_cases::talks::resending` send a request again. It stays until the talk opens or, for an invite
+//! to another topic, until the invite has arrived. Must never tell a declined request from an unanswered one: only a
+//! receipt counts.
 
 use std::collections::BTreeSet;
 
@@ -16,9 +18,10 @@ use crate::{
     ports::{EntryStore, EventStore, RecordKey, StoreError},
 };
 
-/// Before the topic and the invited person.
+/// The prefix of the keys, which go on with the topic and the invited person.
 const SENT: RecordKey<SentRequest> = record_key("sent/");
 
+/// A request to one person to join a talk or another private topic.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct SentRequest {
     /// The topic or talk to which it invites.
@@ -26,21 +29,21 @@ pub(crate) struct SentRequest {
     pub(crate) to: AuthorId,
     /// The device that sent it. Only that one gets its receipts.
     pub(crate) from: PeerId,
-    /// The public key of its latest ticket.
-    pub(crate) invite: InviteKey,
-    /// When that ticket ends.
-    pub(crate) until: UnixMs,
-    /// The events that carry that ticket, each with its topic.
+    #[serde(flatten)]
+    pub(crate) attempt: Attempt,
+    /// The events that carry the ticket of the latest attempt, each with its topic.
     pub(crate) events: Vec<(TopicId, EventId)>,
     /// Whether those topics are private.
     pub(crate) is_private: bool,
     /// The known endpoints of the person.
     pub(crate) devices: BTreeSet<PeerId>,
-    /// When the user sent it, or else when the person last answered.
+    /// The start of the 90 days for which it is sent again: the time when the user sent it, or that of the person's
+    /// newest first message.
     pub(crate) first_at: UnixMs,
     /// When the node found that it cannot send it again.
     pub(crate) given_up_at: Option<UnixMs>,
-    /// Whether its ticket is of no use, and the node must hear from the topic before it makes another.
+    /// Whether it has no usable ticket, and the node may not make one yet: it waits for a safe topic, or to hear
+    /// whether another admin has withdrawn the invite.
     #[serde(default)]
     pub(crate) is_held: bool,
     /// Whether the person has confirmed one of its tickets.
@@ -48,15 +51,69 @@ pub(crate) struct SentRequest {
     pub(crate) has_arrived: bool,
 }
 
+/// The latest attempt to send a request.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(from = "StoredAttempt", into = "StoredAttempt")]
+pub(crate) enum Attempt {
+    /// The request has no ticket, because a thief may read each topic that could carry it.
+    Waiting,
+    Made {
+        /// The public key of the newest ticket. `None` if the attempt that ended the wait has failed to make one.
+        invite: Option<InviteKey>,
+        /// When the next attempt is due: at the end of the ticket, or a day after a failure.
+        until: UnixMs,
+    },
+}
+
+impl Attempt {
+    pub(crate) fn invite(self) -> Option<InviteKey> {
+        match self {
+            Self::Waiting => None,
+            Self::Made { invite, .. } => invite,
+        }
+    }
+
+    pub(crate) fn until(self) -> Option<UnixMs> {
+        match self {
+            Self::Waiting => None,
+            Self::Made { until, .. } => Some(until),
+        }
+    }
+}
+
+/// An [`Attempt`] as all releases store it, with zeros for a missing key or time.
+#[derive(Serialize, Deserialize)]
+struct StoredAttempt {
+    invite: InviteKey,
+    until: UnixMs,
+}
+
+impl From<StoredAttempt> for Attempt {
+    fn from(StoredAttempt { invite, until }: StoredAttempt) -> Self {
+        let invite = (invite.0 != [0; 32]).then_some(invite);
+        match until {
+            UnixMs(0) => Self::Waiting,
+            until => Self::Made { invite, until },
+        }
+    }
+}
+
+impl From<Attempt> for StoredAttempt {
+    fn from(attempt: Attempt) -> Self {
+        let invite = attempt.invite().unwrap_or(InviteKey([0; 32]));
+        let until = attempt.until().unwrap_or_default();
+        Self { invite, until }
+    }
+}
+
 impl SentRequest {
-    /// A request without a ticket, because a thief may read each topic that could carry it.
+    /// A request that has not been sent, and waits for a topic that no thief can read.
     pub(crate) fn waiting(topic: TopicId, to: AuthorId, from: PeerId, first_at: UnixMs) -> Self {
         Self {
             topic,
             to,
             from,
-            invite: InviteKey([0; 32]),
-            until: UnixMs(0),
+            attempt: Attempt::Waiting,
             events: Vec::new(),
             is_private: true,
             devices: BTreeSet::new(),
@@ -67,12 +124,12 @@ impl SentRequest {
         }
     }
 
-    /// Whether it is [`waiting`](Self::waiting).
+    /// Whether it is [`waiting`](Self::waiting), and the node has not given it up.
     pub(crate) fn waits_for_safe_topic(&self) -> bool {
-        self.until == UnixMs(0) && self.given_up_at.is_none()
+        self.attempt == Attempt::Waiting && self.given_up_at.is_none()
     }
 
-    /// From when it counts as not delivered.
+    /// The time from which it counts as not delivered.
     pub(crate) fn fails_at(&self) -> UnixMs {
         let latest = UnixMs(self.first_at.0.saturating_add(RESENT_MS));
         self.given_up_at.unwrap_or(latest)
@@ -81,19 +138,21 @@ impl SentRequest {
     /// Whether the person would take its ticket now: it has not ended, and was not sent under a clock that
     /// was ahead.
     pub(crate) fn is_valid(&self, now: UnixMs) -> bool {
-        let sent_at = UnixMs(self.until.0.saturating_sub(INVITATION_MS));
-        now < self.until && !sent_at.is_ahead_of(now)
+        self.attempt.until().is_some_and(|until| {
+            now < until && !UnixMs(until.0.saturating_sub(INVITATION_MS)).is_ahead_of(now)
+        })
     }
 
-    /// Whether a device of the person has confirmed it, or one of its events before their end. Equal sets
-    /// confirm an ended event too, although neither side counts it.
+    /// Whether a device of the person has confirmed the request, now or for an earlier ticket.
+    ///
+    /// A receipt from after the ticket's end does not count. Two devices whose sets are equal confirm all of each
+    /// other's events, but an event that has ended is in neither set, so the person may never have had it.
     pub(crate) async fn has_receipt(&self, store: &dyn EventStore) -> Result<bool, StoreError> {
+        let is_in_time = |at| self.attempt.until().is_some_and(|until| at < until);
         for &(through, id) in &self.events {
             let receipts = store.receipts(through, vec![id], u32::MAX).await?;
             let mut receipts = receipts.values().flatten();
-            if receipts.any(|receipt| {
-                self.devices.contains(&receipt.peer) && receipt.at.is_some_and(|at| at < self.until)
-            }) {
+            if receipts.any(|it| self.devices.contains(&it.peer) && it.at.is_some_and(is_in_time)) {
                 return Ok(true);
             }
         }
@@ -114,7 +173,7 @@ impl LocalEntries {
     /// Stores a request, in place of an earlier one to that person and topic.
     pub(crate) async fn store_sent(&self, sent: &SentRequest) -> Result<(), StoreError> {
         let _one_at_a_time = self.writing.lock().await;
-        // It has no end: a machine may sleep through any time for which a failure is shown.
+        // The entry does not expire. The user must learn that a request has failed, however long the machine was off.
         self.set(sent_key(sent), Some(sent), None).await
     }
 
@@ -127,9 +186,50 @@ impl LocalEntries {
     ) -> Result<(), StoreError> {
         let _one_at_a_time = self.writing.lock().await;
         let stored = self.reader().get(sent_key(old)).await?;
-        if stored.is_none_or(|sent| sent.invite != old.invite) {
+        if stored.is_none_or(|sent| sent.attempt.invite() != old.attempt.invite()) {
             return Ok(());
         }
         self.set(sent_key(old), new, None).await
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use rstest::rstest;
+    use serde_json::{Value, json};
+
+    use super::*;
+
+    const KEY: InviteKey = InviteKey([7; 32]);
+
+    #[rstest]
+    #[case::waiting([0; 32], 0, Attempt::Waiting)]
+    #[case::sent([7; 32], 9, Attempt::Made { invite: Some(KEY), until: UnixMs(9) })]
+    #[case::failed_after_waiting([0; 32], 9, Attempt::Made { invite: None, until: UnixMs(9) })]
+    fn the_entry_of_0_4_0_decodes_and_is_stored_as_it_was(
+        #[case] invite: [u8; 32],
+        #[case] until: u64,
+        #[case] expected: Attempt,
+    ) {
+        let released = json!({
+            "topic": "01".repeat(32),
+            "to": AuthorId([2; 32]),
+            "from": PeerId([3; 32]),
+            "invite": invite,
+            "until": until,
+            "events": [],
+            "is_private": true,
+            "devices": [],
+            "first_at": 5,
+            "given_up_at": null,
+            "is_held": false,
+            "has_arrived": false,
+        });
+        let decoded = SENT.decode_value(Some(released.to_string().as_bytes()));
+        let sent = decoded.expect("it decodes").expect("it is there");
+        assert_eq!(sent.attempt, expected);
+        let (_, stored) = SENT.change_to(Some(&sent));
+        let stored: Value = serde_json::from_slice(&stored.expect("a value")).expect("JSON");
+        assert_eq!(stored, released);
     }
 }

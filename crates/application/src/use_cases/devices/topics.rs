@@ -71,13 +71,7 @@ impl Devices {
         reserved.await?;
         let log = self.fetch_log(group, shared).await?;
         if let Some(person) = topic.with {
-            let talk = Talk {
-                topic: group.local_id(),
-                person,
-                asked_at: None,
-                moved_from: None,
-                lost: Default::default(),
-            };
+            let talk = Talk::new(group.local_id(), person);
             self.engine.local().store_talk(&talk).await?;
         }
         let entered = self

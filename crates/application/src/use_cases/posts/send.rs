@@ -144,7 +144,10 @@ impl Running {
         let id = topic.keys().id;
         post.delivery = Some(Deliveries::new(stored, Some(self)).unconfirmed(id).await?);
         if post.quote.is_some()
-            && let Some(read) = stored.get_stored_posts(id, vec![post.event.id()]).await?.pop()
+            && let Some(read) = stored
+                .get_stored_posts(id, vec![post.event.id()])
+                .await?
+                .pop()
         {
             post.quote = read.quote;
         }

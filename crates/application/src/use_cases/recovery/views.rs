@@ -162,8 +162,8 @@ impl Stored {
             // was reported. Only an edit counts against a post of this device, or against the post that accompanies the
             // notice.
             let is_doubtful = |post: &PostView| {
-                let is_harmless = own.contains(&post.event.id())
-                    || [&*en, &*ja].contains(&post.event.content());
+                let is_harmless =
+                    own.contains(&post.event.id()) || [&*en, &*ja].contains(&post.event.content());
                 let came_at = (!is_harmless).then(|| post.received_at.max(post.event.order().at()));
                 let changed_at = came_at.max(post.edited.as_ref().map(|edit| edit.at));
                 let mut theirs = notices

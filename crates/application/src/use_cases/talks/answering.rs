@@ -179,7 +179,7 @@ impl Talks {
     }
 }
 
-fn standing_in(topic: &TopicHandle) -> Option<Standing> {
+pub(super) fn standing_in(topic: &TopicHandle) -> Option<Standing> {
     topic.group().map(GroupHandle::standing)
 }
 

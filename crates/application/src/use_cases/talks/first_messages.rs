@@ -12,12 +12,12 @@ use tokio::{sync::Notify, time::sleep};
 use super::{JoinedTalk, Talks};
 use crate::{
     Failure,
-    engine::{TopicHandle, requests::all_sent},
     engine::talks::{
         Talk,
         first_messages::{MESSAGES_MAX, Message, ReceivedMessages, Sealed, list_received, post_at},
         unsent::unsent_in,
     },
+    engine::{TopicHandle, requests::all_sent},
     ports::{Page, RecordKey},
     use_cases::preferences::json,
     views::{Hold, TopicEvent},

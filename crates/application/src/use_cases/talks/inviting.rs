@@ -19,7 +19,9 @@ use crate::{
     Failure,
     catalogue::problems::TalkProblem,
     engine::{
-        TopicHandle, add_addresses, is_on_loopback, requests::SentRequest, talks::all_talks,
+        TopicHandle, add_addresses, is_on_loopback,
+        requests::{Attempt, SentRequest},
+        talks::all_talks,
         topic_names::Naming,
     },
     use_cases::devices::Devices,
@@ -159,7 +161,7 @@ impl Talks {
         let network = self.ports.network.as_ref();
         let is_on_loopback = is_on_loopback(network).await;
         add_addresses(network, &mut ticket.peers, is_on_loopback).await;
-        let invite = ticket.secret.key();
+        let invite = Some(ticket.secret.key());
         let ticket = ticket.encode(is_on_loopback)?;
         let posted = first.topic.send_invite(person, &ticket, until).await?;
         let mut events = vec![(first.topic.keys().id, posted.id)];
@@ -175,8 +177,7 @@ impl Talks {
             topic: topic.keys().id,
             to: person,
             from: network.local_peer(),
-            invite,
-            until,
+            attempt: Attempt::Made { invite, until },
             events,
             is_private: first.members.is_some(),
             devices: through

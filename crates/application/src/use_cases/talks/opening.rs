@@ -19,7 +19,7 @@ use kukuri_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::{Talks, carriers::Carrier, joined::Phase};
+use super::{Talks, answering::standing_in, carriers::Carrier, joined::Phase};
 use crate::{
     Failure,
     engine::{
@@ -53,10 +53,8 @@ impl Talks {
         let received = self.local().list_openings().await?;
         let mut talks = all_talks(self.ports.store.as_ref()).await?;
         talks.retain(|talk| {
-            let standing = self
-                .engine
-                .topic(&talk.topic)
-                .and_then(|it| Some(it.group()?.standing()));
+            let topic = self.engine.topic(&talk.topic);
+            let standing = topic.as_ref().and_then(standing_in);
             let has_event = received.iter().any(|it| it.talk == talk.topic);
             talk.person != self.me()
                 && standing.is_some_and(|standing| standing == Standing::Waiting || has_event)

@@ -21,7 +21,7 @@ use crate::{
     Failure,
     engine::{
         Roster, TopicHandle, members,
-        requests::{SentRequest, all_sent},
+        requests::{Attempt, SentRequest, all_sent},
         talks::{
             find_talk,
             first_messages::{find, list_received},
@@ -87,13 +87,11 @@ impl Talks {
             outcome = outcome.and(Box::pin(self.review(&sent, &topic, roster)).await);
             let now = self.now();
             if now < sent.fails_at() {
-                let left = sent.until.0.checked_sub(now.0).filter(|ms| *ms > 0);
-                let ended = if sent.waits_for_safe_topic() {
-                    SAFE_TOPIC_RETRY
-                } else {
-                    REVIEW_EVERY
-                };
-                waits.push(left.map_or(ended, Duration::from_millis));
+                waits.push(match sent.attempt.until() {
+                    Some(until) if now < until => Duration::from_millis(until.0 - now.0),
+                    Some(_) => REVIEW_EVERY,
+                    None => SAFE_TOPIC_RETRY,
+                });
             }
         }
         outcome?;
@@ -151,19 +149,13 @@ impl Talks {
     /// Whether this device is in each topic that carried the request, and has it in none. That happens when a
     /// topic was erased and joined again.
     async fn is_lost(&self, sent: &SentRequest) -> Result<bool, Failure> {
+        let store = &self.ports.store;
         for &(through, id) in &sent.events {
             let is_in = self.engine.topic(&through).is_some_and(|carrier| {
                 let group = carrier.group();
                 group.is_none_or(|group| group.standing() == Standing::In)
             });
-            if !is_in
-                || self
-                    .ports
-                    .store
-                    .missing(through, vec![id])
-                    .await?
-                    .is_empty()
-            {
+            if !is_in || store.missing(through, vec![id]).await?.is_empty() {
                 return Ok(false);
             }
         }
@@ -200,7 +192,7 @@ impl Talks {
             for peer in carrier.peers().await.unwrap_or_default() {
                 if peer.author.as_ref().map(|author| author.pubkey) == Some(sent.to) {
                     sent.devices.insert(peer.id);
-                    if self.now() < sent.until {
+                    if sent.attempt.until().is_some_and(|until| self.now() < until) {
                         carrier.confirm_with(peer.id, vec![id]).await?;
                     }
                 }
@@ -235,8 +227,10 @@ impl Talks {
             return self.give_up(sent, self.now()).await;
         }
         // The entry changes first, so that a failure below costs at most one invite a day.
+        let invite = sent.attempt.invite();
+        let until = UnixMs(self.now().0 + DAY_MS);
         let tried = SentRequest {
-            until: UnixMs(self.now().0 + DAY_MS),
+            attempt: Attempt::Made { invite, until },
             events: Vec::new(),
             is_held: false,
             ..sent.clone()
@@ -261,11 +255,12 @@ impl Talks {
 
 /// Whether the person has come, or the invite was used or withdrawn.
 fn is_settled(sent: &SentRequest, roster: &Roster) -> bool {
+    let invite = sent.attempt.invite();
     let mut statements = roster.log.iter().flat_map(Log::statements);
     let is_closed = statements.any(|one| match one.act() {
-        Act::Join(join) => join.claim.invite == sent.invite,
+        Act::Join(join) => Some(join.claim.invite) == invite,
         Act::Invite { key, .. } => {
-            *key == sent.invite && !roster.state.open_invites.contains(&one.id())
+            Some(*key) == invite && !roster.state.open_invites.contains(&one.id())
         }
         _ => false,
     });

@@ -47,13 +47,7 @@ impl Talks {
         let founded = TopicName::of_talk(me);
         let naming = Naming::Like(notes_name(me));
         let topic = Box::pin(self.engine.found_as(&founded, naming)).await?;
-        let talk = Talk {
-            topic: topic.keys().id,
-            person: me,
-            asked_at: None,
-            moved_from: None,
-            lost: Default::default(),
-        };
+        let talk = Talk::new(topic.keys().id, me);
         self.local().store_talk(&talk).await?;
         Ok(topic)
     }

@@ -155,7 +155,11 @@ async fn a_forward_waits_in_an_accepted_talk_as_a_post_does() {
     forwarded.await.expect("it waits");
     let quoted = client.quote(lobby(), id, "see", Some(name("@ann").into()));
     let refusal = quoted.await.expect_err("a quote cannot wait");
-    assert!(refusal.in_one_line().contains("until this direct message opens"));
+    assert!(
+        refusal
+            .in_one_line()
+            .contains("until this direct message opens")
+    );
     assert_eq!(
         bob.messages("@ann").await,
         ["Ann: one", "Ann: two", "Bob: market at nine"]
