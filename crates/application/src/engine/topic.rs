@@ -88,15 +88,6 @@ impl TopicHandle {
             .await
     }
 
-    /// Like [`post`](Self::post), as an answer to a post of the topic.
-    ///
-    /// # Errors
-    /// [`PostError`]; then the post is not stored.
-    pub async fn reply(&self, to: EventId, text: &str) -> Result<Posted, PostError> {
-        self.submit(self.sign_post(text, Some(to), &[], None).await?)
-            .await
-    }
-
     /// Signs a post or an answer for [`submit`](Self::submit). With files, the text may be empty.
     pub(crate) async fn sign_post(
         &self,

@@ -116,12 +116,8 @@ impl Talks {
                 Ok(current.topic.clone())
             }
             _ => {
-                let through = self
-                    .carriers()
-                    .await?
-                    .route_to(person)
-                    .await?
-                    .choose(through_public)?;
+                let route = self.carriers().await?.route_to(person).await?;
+                let through = route.choose(through_public)?;
                 Box::pin(self.found_talk(person, &joined, &through)).await
             }
         }

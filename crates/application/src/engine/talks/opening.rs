@@ -111,13 +111,8 @@ impl LocalEntries {
         received: &ReceivedOpening,
     ) -> Result<(), StoreError> {
         let _one_at_a_time = self.writing.lock().await;
-        if self
-            .reader()
-            .get(RECEIVED.join(received.talk))
-            .await?
-            .as_ref()
-            == Some(received)
-        {
+        let stored = self.reader().get(RECEIVED.join(received.talk)).await?;
+        if stored.as_ref() == Some(received) {
             let done = ReceivedOpening {
                 is_done: true,
                 ..received.clone()

@@ -437,7 +437,9 @@ async fn a_new_founder_takes_over_posts_and_read_mark_and_erasing_leaves_nothing
         .store
         .commit(circle().id, vec![old.clone()], Origin::Peer);
     stored.await.expect("stored");
-    let reply = heir.topic.reply(old.id(), "where?").await.expect("found");
+    let reply = heir.topic.sign_post("where?", Some(old.id()), &[], None);
+    let reply = reply.await.expect("found");
+    let reply = heir.topic.submit(reply).await.expect("posted");
     heir.topic
         .mark_read(reply.event.order(), None)
         .await

@@ -78,11 +78,8 @@ impl Talks {
         };
         let _one_at_a_time = self.opening.lock().await;
         let store = self.ports.store.as_ref();
-        let messages = unsent_in(store, &talk).await?;
-        let Some(mut message) = messages
-            .into_iter()
-            .find(|message| message.id() == Some(id))
-        else {
+        let mut messages = unsent_in(store, &talk).await?.into_iter();
+        let Some(mut message) = messages.find(|message| message.id() == Some(id)) else {
             return Ok(None);
         };
         if store.missing(talk.topic, vec![id]).await?.is_empty() {

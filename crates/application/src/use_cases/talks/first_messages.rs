@@ -235,15 +235,12 @@ impl Talks {
         }
         let events = self.send_once(joined, &content.1, until).await?;
         if !events.is_empty() {
-            let to = talk.person;
-            sent.insert(
-                talk.topic,
-                Sent {
-                    to,
-                    content,
-                    events,
-                },
-            );
+            let newest = Sent {
+                to: talk.person,
+                content,
+                events,
+            };
+            sent.insert(talk.topic, newest);
         }
         Ok(hold)
     }

@@ -53,10 +53,8 @@ impl Talks {
         let carriers = self.carriers().await?;
         let mut routes = Vec::new();
         for person in people {
-            routes.push((
-                person,
-                carriers.route_from(person, &from).choose(through_public)?,
-            ));
+            let through = carriers.route_from(person, &from).choose(through_public)?;
+            routes.push((person, through));
         }
         let topic = Box::pin(self.engine.found_as(name, naming)).await?;
         share_places(&self.recovery.devices).await;
@@ -141,9 +139,9 @@ impl Talks {
         renewed: Option<&SentRequest>,
     ) -> Result<(), Failure> {
         let first_at = renewed.map_or(self.now(), |earlier| earlier.first_at);
+        let network = self.ports.network.as_ref();
+        let waiting = SentRequest::waiting(topic.keys().id, person, network.local_peer(), first_at);
         let Some((first, others)) = through.split_first() else {
-            let from = self.ports.network.local_peer();
-            let waiting = SentRequest::waiting(topic.keys().id, person, from, first_at);
             self.local().store_sent(&waiting).await?;
             // This wakes `resending`.
             topic.announce(TopicEvent::TopicJoined);
@@ -158,7 +156,6 @@ impl Talks {
         let Done::Invited(mut ticket) = group.command(invite).await? else {
             return Err(Failure::unexpected("no ticket was made"));
         };
-        let network = self.ports.network.as_ref();
         let is_on_loopback = is_on_loopback(network).await;
         add_addresses(network, &mut ticket.peers, is_on_loopback).await;
         let invite = Some(ticket.secret.key());
@@ -173,21 +170,15 @@ impl Talks {
                 }
             }
         }
+        let devices = through.iter().flat_map(|one| one.devices_of(person));
         let sent = SentRequest {
-            topic: topic.keys().id,
-            to: person,
-            from: network.local_peer(),
             attempt: Attempt::Made { invite, until },
             events,
             is_private: first.members.is_some(),
-            devices: through
-                .iter()
-                .flat_map(|one| one.devices_of(person))
-                .collect(),
-            first_at,
-            given_up_at: None,
+            devices: devices.collect(),
             is_held: false,
             has_arrived: renewed.is_some_and(|earlier| earlier.has_arrived),
+            ..waiting
         };
         if let Err(error) = self.local().store_sent(&sent).await {
             tracing::warn!(%error, "failed to store a request that was sent");

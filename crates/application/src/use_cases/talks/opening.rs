@@ -104,11 +104,8 @@ impl Talks {
         group: &GroupHandle,
         carriers: &[Carrier],
     ) -> Result<bool, Failure> {
-        let Some((join, carrier)) = ask(group, Command::CopyJoin)
-            .await?
-            .and_then(|mut it| it.pop())
-            .zip(carriers.first())
-        else {
+        let mut joins = ask(group, Command::CopyJoin).await?.unwrap_or_default();
+        let Some((join, carrier)) = joins.pop().zip(carriers.first()) else {
             return Ok(false);
         };
         let book = &self.ports.book;
@@ -118,13 +115,8 @@ impl Talks {
                 && sent.at.is_within(RENEW_MS, now)
                 && carriers.iter().any(|it| it.topic.keys().id == sent.through)
         };
-        if book
-            .record(SENT)
-            .await?
-            .unwrap_or_default()
-            .get(&talk.topic)
-            .is_some_and(is_on_its_way)
-        {
+        let earlier = book.record(SENT).await?.unwrap_or_default();
+        if earlier.get(&talk.topic).is_some_and(is_on_its_way) {
             return Ok(false);
         }
         let sent = SentJoin {
@@ -178,21 +170,13 @@ impl Talks {
             return Ok(false);
         };
         let claim = said.claim;
-        let roster = self
-            .engine
-            .roster(shared.keys().id)
-            .await?
-            .unwrap_or_default();
+        let shared = shared.keys().id;
+        let roster = self.engine.roster(shared).await?.unwrap_or_default();
         let mut places = roster.state.places_of(talk.person);
         let has_place =
             places.any(|place| (place.device, place.endpoint) == (claim.device, claim.endpoint));
-        let mut log = self
-            .ports
-            .book
-            .group(talk.topic)
-            .await?
-            .map(|it| it.statements)
-            .unwrap_or_default();
+        let stored = self.ports.book.group(talk.topic).await?;
+        let mut log = stored.map(|it| it.statements).unwrap_or_default();
         log.push(join.clone().into_signed());
         let answer = Opening {
             talk: talk.topic,

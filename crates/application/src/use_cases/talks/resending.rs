@@ -126,12 +126,8 @@ impl Talks {
         // Another admin may have withdrawn the invite, or removed the person.
         let state = &roster.state;
         let mut others = state.places.iter().filter(|place| place.endpoint != here);
-        let has_other_admin = others.any(|place| {
-            state
-                .members
-                .get(&place.member)
-                .is_some_and(|it| it.is_admin)
-        });
+        let is_admin = |member| state.members.get(member).is_some_and(|it| it.is_admin);
+        let has_other_admin = others.any(|place| is_admin(&place.member));
         if !has_other_admin || roster.has_compared || sent.waits_for_safe_topic() {
             return self.send_again(sent, topic).await;
         }

@@ -9,12 +9,13 @@ use tokio::{sync::Notify, time::sleep};
 
 use super::{
     Talks,
+    answering::standing_in,
     joined::{Reaction, reaction},
 };
 use crate::{
     Failure,
     engine::{
-        GroupHandle, TopicHandle,
+        TopicHandle,
         requests::{Answer, ReceivedRequest, all_received, newest_request},
         talks::{Talk, all_talks},
     },
@@ -115,9 +116,7 @@ impl Talks {
             let Some(topic) = self.engine.topic(&talk.topic) else {
                 continue;
             };
-            if topic.group().map(GroupHandle::standing) != Some(Standing::In)
-                || thefts.readable.contains(&talk.topic)
-            {
+            if standing_in(&topic) != Some(Standing::In) || thefts.readable.contains(&talk.topic) {
                 continue;
             }
             self.copy_own_posts(old, &topic).await?;
@@ -160,14 +159,9 @@ impl Talks {
                             .await?;
                     }
                 }
-                topic
-                    .post_again(
-                        post.text(),
-                        &files,
-                        post.event.order().at(),
-                        post.event.expires_at(),
-                    )
-                    .await?;
+                let at = post.event.order().at();
+                let end = post.event.expires_at();
+                topic.post_again(post.text(), &files, at, end).await?;
             }
         }
     }

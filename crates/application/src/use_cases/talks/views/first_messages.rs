@@ -43,19 +43,15 @@ impl Stored {
                 let at = post.event.order().at();
                 known.push(at);
                 if post.deleted_at.is_none() {
-                    own.push((
-                        Message::new(at, post.text(), post.event.files().len()),
-                        None,
-                    ));
+                    let message = Message::new(at, post.text(), post.event.files().len());
+                    own.push((message, None));
                 }
             }
         }
         let mut messages = Vec::new();
         for (message, id) in own {
-            if post_at(store, me, talk.topic, me, message.at)
-                .await?
-                .is_none()
-            {
+            let post = post_at(store, me, talk.topic, me, message.at).await?;
+            if post.is_none() {
                 let view = self.build_message_view(me, message).await?;
                 messages.push(FirstLine { id, ..view });
             }
