@@ -1,7 +1,11 @@
-//! Invites that come to one person through a shared topic, and those that this person has sent.
+//! Requests: invites that are sealed for one person, and travel through a shared topic. One invites to a talk (a direct
+//! message) or to another private topic.
 //!
-//! Owns which invites are kept. The rules in this file are pure. Must never let people who are made up fill an
-//! inbox, nor tell anybody that their invite was declined.
+//! `taking` finds the requests for the user among a topic's events, and `sent` stores those that the user has sent.
+//! This file has the pure rules that decide which received requests are kept and shown. `use_cases::talks` acts on
+//! them, and explains the whole exchange.
+//!
+//! Must never let made-up identities fill the inbox, nor tell anybody that their request was declined.
 
 mod sent;
 mod taking;
@@ -22,10 +26,10 @@ pub(crate) use taking::all_received;
 
 pub(crate) const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
-/// For how long a declined request hides further ones.
+/// The time for which a declined request hides further ones of its sender.
 pub(crate) const DECLINED_MS: u64 = 30 * DAY_MS;
 
-/// For how long a request is sent again.
+/// The time for which a sender renews a request.
 const RESENT_MS: u64 = 90 * DAY_MS;
 
 /// An invite to a private topic that somebody sent to this person alone.
@@ -35,7 +39,7 @@ pub(crate) struct ReceivedRequest {
     pub(crate) id: EventId,
     /// The topic through which it came.
     pub(crate) through: TopicId,
-    /// Who invites.
+    /// The sender.
     pub(crate) by: AuthorId,
     /// The statement that founded the private topic.
     pub(crate) group: EventId,
@@ -45,9 +49,10 @@ pub(crate) struct ReceivedRequest {
     pub(crate) at: UnixMs,
     /// When it ends.
     pub(crate) until: UnixMs,
-    /// Whether this person ever wrote with them.
+    /// Whether the sender is no stranger: the request came through a private topic, or the user has replied to them or
+    /// has a talk with them.
     pub(crate) is_known: bool,
-    /// What this person said to it.
+    /// The user's answer.
     #[serde(default)]
     pub(crate) answer: Option<Answer>,
     /// The public key of its ticket. `None` in the entries of earlier releases.
@@ -55,18 +60,18 @@ pub(crate) struct ReceivedRequest {
     pub(crate) invite: Option<InviteKey>,
 }
 
-/// What somebody said to an invite.
+/// The user's answer to a request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Answer {
-    /// They joined.
+    /// The user joined, or the node found that the request needs no answer.
     Accepted,
-    /// Not now, at this time.
+    /// The user declined at this time.
     Declined(UnixMs),
 }
 
 impl ReceivedRequest {
-    /// Whether it is about a topic of two.
+    /// Whether it invites to a talk.
     pub(crate) fn is_talk(&self) -> bool {
         self.name.invited_to_talk().is_some()
     }
@@ -86,7 +91,8 @@ impl ReceivedRequest {
         UnixMs(self.until.0.saturating_sub(INVITATION_MS))
     }
 
-    /// Until when it is remembered: for as long as it says what is done with the next one.
+    /// The time until which its entry is kept. An answer outlasts the ticket, because it decides what happens to the
+    /// sender's renewals and further requests.
     pub(crate) fn matters_until(&self) -> UnixMs {
         let (since, for_ms) = match self.answer {
             Some(Answer::Declined(at)) if self.is_talk() => (at, RESENT_MS),
@@ -97,20 +103,20 @@ impl ReceivedRequest {
         UnixMs(since.0.saturating_add(for_ms)).max(self.until)
     }
 
-    /// Whether it asks for a second talk: `talks` has another one with its sender, and not this one.
+    /// Whether it asks to replace a talk: `talks` has another one with its sender, and not this one.
     pub(crate) fn begins_anew(&self, talks: &[Talk]) -> bool {
         let theirs = || talks.iter().filter(|talk| talk.person == self.by);
         let topic = self.topic();
         self.is_talk() && theirs().next().is_some() && theirs().all(|talk| talk.topic != topic)
     }
 
-    /// Whether it asked for a second talk and was declined. A thief may have sent it, so it neither can be
-    /// accepted later nor stands in the way of the person's other requests.
+    /// Whether it asked to replace a talk, and was declined. A thief may have sent it, so it cannot be accepted later,
+    /// and does not hide the person's other requests.
     fn is_disowned(&self, talks: &[Talk]) -> bool {
         matches!(self.answer, Some(Answer::Declined(_))) && self.begins_anew(talks)
     }
 
-    /// When it was declined, if that still counts.
+    /// The time when it was declined, if that is less than [`DECLINED_MS`] ago.
     pub(crate) fn declined_at(&self, now: UnixMs) -> Option<UnixMs> {
         match self.answer {
             Some(Answer::Declined(at)) if at.0.saturating_add(DECLINED_MS) > now.0 => Some(at),
@@ -118,8 +124,8 @@ impl ReceivedRequest {
         }
     }
 
-    /// Whether it is a no to the person: a declined request for a talk with somebody with whom the user has none.
-    /// Once they have one, the user has changed their mind, or a thief may have asked.
+    /// Whether the user has refused contact with `person` by declining this request for a talk. That does not hold if
+    /// the two have a talk: then the user has changed their mind, or declined because a thief may have asked.
     pub(crate) fn refuses(&self, person: AuthorId, talks: &[Talk], now: UnixMs) -> bool {
         self.by == person
             && self.is_talk()
@@ -129,16 +135,17 @@ impl ReceivedRequest {
 
     /// Whether it was declined, and so hides another request of its sender.
     ///
-    /// A no to the person hides all. A no to a topic hides only further topics: whoever does not join her
-    /// mother's club still wants her messages.
+    /// A declined talk hides all their requests. A declined invite to a topic hides only further invites: somebody who
+    /// does not join her mother's club still wants her messages.
     fn hides(&self, other: &Self, talks: &[Talk], now: UnixMs) -> bool {
         let is_alike = self.group == other.group || !(self.is_talk() || other.is_talk());
         self.refuses(other.by, talks, now)
             || (self.by == other.by && is_alike && self.declined_at(now).is_some())
     }
 
-    /// Whether a no hides it although it was kept: it came earlier, or before this device heard of the no. An
-    /// invite that stood beside a declined one stays.
+    /// Whether this stored request is hidden because the user declined another of its sender. It may have been stored
+    /// before that, or before this device heard of it from another device. A declined invite to a topic hides only the
+    /// requests that came after it was declined.
     pub(crate) fn is_hidden(&self, all: &[Self], talks: &[Talk], now: UnixMs) -> bool {
         all.iter().any(|no| {
             no.hides(self, talks, now) && (no.is_talk() || no.declined_at(now) < Some(self.at))
@@ -146,7 +153,7 @@ impl ReceivedRequest {
     }
 }
 
-/// The newest request of a person to talk, answered or not. It replaces their earlier ones.
+/// Returns a person's newest request for a talk, answered or not. It replaces their earlier ones.
 pub(crate) fn newest_request<'a>(
     received: &'a [ReceivedRequest],
     talks: &[Talk],
@@ -159,18 +166,19 @@ pub(crate) fn newest_request<'a>(
     theirs.max_by_key(|one| (one.until, one.at, one.id))
 }
 
-/// What is done with an invite that came.
+/// The decision about a request that has arrived.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Verdict {
-    /// It is kept and shown.
+    /// Store it, and notify the user.
     Keep,
-    /// It takes the place of an earlier one, with this answer, and nobody is told again.
+    /// Store it with this answer in place of the earlier request to the same topic, and do not notify the user again.
     Renew(Option<Answer>),
-    /// It is as if it had not come.
+    /// Do not store it.
     Ignore,
 }
 
-/// What is done with an invite, beside those that were kept. `is_talking` says that a talk with its sender is joined.
+/// Decides about the request `new`, given those that are stored. `is_talking` says that the user has joined a talk with
+/// its sender.
 fn judge(
     kept: &[ReceivedRequest],
     new: &ReceivedRequest,
@@ -183,6 +191,7 @@ fn judge(
     if kept.iter().any(|one| one.id == new.id) {
         return Verdict::Ignore;
     }
+    // The sender renews a request for a talk until it opens, so the user may have answered this one already.
     if let Some(same) = kept.iter().find(is_same).filter(|same| same.is_talk()) {
         let has_asked_after = |at| {
             talks
@@ -191,9 +200,11 @@ fn judge(
         };
         match same.answer {
             Some(_) if new.until < same.until => return Verdict::Ignore,
+            // The device may still wait to be let in. Without an answer, the new ticket is used by itself.
             Some(Answer::Accepted) if is_talking => return Verdict::Renew(None),
-            // The user has left it.
+            // The user accepted this talk and has left it since, which counts as declining.
             Some(Answer::Accepted) => return Verdict::Renew(Some(Answer::Declined(now))),
+            // The user declined, but has since asked for a talk themselves.
             Some(Answer::Declined(at)) if is_talking && has_asked_after(at) => {
                 return Verdict::Renew(None);
             }

@@ -1,6 +1,8 @@
-//! The private topics of two people, as this profile has stored them.
+//! The stored state of talks, which are direct messages: private topics of two people.
 //!
-//! Owns which topics are talks, and with whom. Must never know the requests that begin them.
+//! This file records which topics are talks, and with whom. Its modules store the messages and events that exist before
+//! a talk opens. `use_cases::talks` acts on all of them, and explains the steps. Must never know the requests that
+//! begin a talk.
 
 pub(crate) mod first_messages;
 pub(crate) mod opening;
@@ -20,7 +22,8 @@ use crate::{
 /// The prefixes of the local entries that hold the text of messages.
 pub(crate) const MESSAGE_PREFIXES: [&str; 2] = [first_messages::PREFIX, unsent::PREFIX];
 
-/// Before the topic of a talk. Not expendable: without it a talk would pass for a topic of several.
+/// The prefix of the keys, which go on with the topic. Not expendable: without its entry, a talk would pass for an
+/// ordinary private topic.
 const TALK: RecordKey<Talk> = record_key("talk/");
 
 /// A private topic of two.
@@ -28,15 +31,16 @@ const TALK: RecordKey<Talk> = record_key("talk/");
 pub(crate) struct Talk {
     /// The topic.
     pub(crate) topic: TopicId,
-    /// The other one; in notes to oneself, the user.
+    /// The other person. In the notes to self it is the user.
     pub(crate) person: AuthorId,
-    /// When this person asked them last.
+    /// The time when this device last sent them the request.
     #[serde(default)]
     pub(crate) asked_at: Option<UnixMs>,
-    /// The topic from which own posts are to be brought here: both had asked at the same time.
+    /// The user's own talk that this one has replaced, because both people had asked. It is set until the user's posts
+    /// are copied from there.
     #[serde(default)]
     pub(crate) moved_from: Option<TopicId>,
-    /// The devices of the other person that they have removed in another topic, and not here.
+    /// The devices that the other person has removed from another topic, but that are still in this one.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub(crate) lost: BTreeSet<PeerId>,
 }
@@ -53,12 +57,12 @@ impl Talk {
     }
 }
 
-/// The topics of two that this profile has or had.
+/// Lists all talks of this profile, also those that it has left.
 pub(crate) async fn all_talks(store: &dyn EntryStore) -> Result<Vec<Talk>, StoreError> {
     LocalReader::new(store).list_values(TALK).await
 }
 
-/// The talk that a topic is.
+/// Returns the talk with this topic, or `None` if the topic is no talk.
 pub(crate) async fn find_talk(
     store: &dyn EntryStore,
     topic: TopicId,
@@ -66,8 +70,8 @@ pub(crate) async fn find_talk(
     LocalReader::new(store).get(TALK.join(topic)).await
 }
 
-/// Which of two people's topics stays if each has asked the other: that of the lower key. Both come to the
-/// same answer.
+/// Whether the user's talk stays when two people have asked each other. The talk of the lower key stays, so both nodes
+/// decide alike.
 pub(crate) fn stays_mine(me: AuthorId, other: AuthorId) -> bool {
     me < other
 }

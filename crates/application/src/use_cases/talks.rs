@@ -1,8 +1,39 @@
-//! Talks and other private topics that people join by a request, sent through a shared topic (ADR 0044).
+//! Direct messages, called *talks* in the code, and personal invites to other private topics (ADR 0044).
 //!
-//! Ensures that two people have one talk, even if both send a request at the same time. Must never reveal
-//! that a request was declined, never repeat a request within a day, and never give up by itself a talk
-//! that the other person has joined, unless a thief has its keys.
+//! **Two people have one talk, even if both ask at the same time.** A talk is a private topic of two. No server can
+//! deliver its invite, so the invite travels as a *request*: an event in a topic that both share, sealed so that only
+//! the other person can open it.
+//!
+//! 1. Ann asks. [`Talks::open`] founds the topic, `carriers` chooses the shared topics, and `inviting` sends the
+//!    request with a ticket. `resending` renews it until the talk opens.
+//! 2. Bob's node stores the request (`engine::requests`), and `requests` lists it for him. If he has asked Ann too,
+//!    `resolving` merges the two talks without asking him.
+//! 3. Bob accepts ([`Talks::accept`]). His device now waits until one of Ann's lets it in.
+//! 4. The talk *opens* when that happens: when the two devices meet, or through a shared mailbox (`opening`). `joined`
+//!    tells which of these phases a talk is in.
+//!
+//! # The three forms of a message
+//!
+//! Days may pass before step 4, and both can write meanwhile. So a message has up to three forms:
+//!
+//! - A **post** is an ordinary event of the talk's topic. Only a member can write or fetch one. Ann is a member from
+//!   step 1, so she writes posts at once, but Bob cannot get them before step 4.
+//! - An **unsent message** is what Bob writes between steps 3 and 4, when he is no member yet. It is stored only on his
+//!   device (`answering`). It is plain text, because it must fit a first message.
+//! - A **first message** is a copy of the text of a post or an unsent message. It travels sealed through a shared
+//!   private topic, as the request does, so that the other person can read it before step 4 (`first_messages`). Each
+//!   side can send 20, and `holds` keeps them back while a thief could open them.
+//!
+//! When the talk opens, Bob's node posts each unsent message, and the two exchange their posts. Each node deletes a
+//! first message when its post arrives. All forms of a message have the same author and millisecond, which is how they
+//! are matched.
+//!
+//! The notes to self are a talk with oneself (`to_self`). `losses` replaces a talk after a theft, `originals` carries a
+//! deletion over to a merged talk, `names` keeps the names with `@` for talks, and `views` adds all this to a topic's
+//! view.
+//!
+//! Must never reveal that a request was declined, never repeat a request within a day, and never give up by itself a
+//! talk that the other person has joined, unless a thief has its keys.
 
 mod answering;
 mod carriers;
@@ -55,7 +86,8 @@ pub(crate) struct Talks {
     library: Option<Arc<Library>>,
     /// Held while a talk is opened or a request answered, so that no person gets two talks.
     opening: Arc<Mutex<()>>,
-    /// Held while first messages are sent, so that the newest event has the newest ones.
+    /// The first messages that were last sent for each talk. It is locked while they are sent, so that the newest event
+    /// has the newest messages.
     sent_messages: Arc<Mutex<BTreeMap<TopicId, first_messages::Sent>>>,
 }
 
@@ -76,9 +108,11 @@ impl Talks {
         }
     }
 
-    /// Returns the talk with a person. Accepts their request if they have none, or if they want to begin
-    /// anew. Otherwise founds a talk and sends them a request, unless there is one that is not over.
-    /// The talk with oneself is the notes.
+    /// Returns the talk with a person. The talk with oneself is the notes.
+    ///
+    /// If the person has sent a request for a first talk or a new one, this accepts it. Otherwise it returns the
+    /// current talk. If there is none, or it is over, this founds one and sends a request. `through_public` allows that
+    /// request to go through a public topic which a thief is known to read.
     pub(crate) async fn open(
         &self,
         person: AuthorId,
@@ -90,7 +124,7 @@ impl Talks {
         if person == self.me() {
             let thefts = Box::pin(self.recovery.find_thefts()).await?;
             let notes = Box::pin(self.open_notes(&thefts)).await?;
-            // A command's own node may stop before it has come to that by itself.
+            // Merge now. A node that was started for one command may stop before its background task does it.
             Box::pin(self.merge_notes(&thefts)).await?;
             return Ok(notes);
         }
@@ -99,7 +133,7 @@ impl Talks {
         let store = self.ports.store.as_ref();
         let received = all_received(store).await?;
         let talks = all_talks(store).await?;
-        // A first request is accepted even if it was declined earlier.
+        // The user now wants to talk, so a request counts even if they declined it earlier.
         let request = newest_request(&received, &talks, person, self.now())
             .filter(|request| request.answer != Some(Answer::Accepted));
         if let Some(request) = request {
@@ -152,7 +186,7 @@ impl Talks {
         Ok(self.local().answer(&received, answer).await?)
     }
 
-    /// The talks that run, with where each stands.
+    /// Lists the running talks that `is_wanted` selects, each with its phase.
     pub(crate) async fn list_joined(
         &self,
         is_wanted: impl Fn(&Talk) -> bool,
@@ -187,8 +221,9 @@ impl Talks {
         Ok(())
     }
 
-    /// Repeats the request of a talk that the other has not joined, or else leaves the talks that it has
-    /// replaced. Two devices of one person may each have founded one.
+    /// Continues the current talk with a person. If they have not joined it, this repeats the request when that is due.
+    /// If they have, this leaves the `others` that it has replaced: two devices of one person may each have founded a
+    /// talk.
     async fn go_on(
         &self,
         current: &JoinedTalk,
@@ -249,7 +284,8 @@ impl Talks {
             self.send_request(person, &topic, through).await
         };
         if let Err(failure) = Box::pin(sending).await {
-            // Show no talk that the other person will never hear of. If it stays, the next call asks.
+            // Leave the talk, because the other person will never hear of it. If leaving fails too, the next call of
+            // `open` sends the request.
             if let Err(error) = self.leave_all(vec![talk.topic]).await {
                 tracing::warn!(why = %error.in_one_line(), "failed to leave a talk whose request was not sent");
             }
@@ -273,6 +309,7 @@ impl Talks {
         // Record the talk first, so that a failure leaves no topic that is not known as a talk.
         let talks = all_talks(self.ports.store.as_ref()).await?;
         if talks.iter().all(|talk| talk.topic != id) {
+            // The other person never saw what the user wrote in an unanswered talk, so those posts move here.
             let unread = others.iter().find(|other| other.phase == Phase::Unanswered);
             let talk = Talk {
                 moved_from: unread.map(|other| other.talk.topic),
@@ -295,6 +332,7 @@ impl Talks {
         Ok(topic)
     }
 
+    /// Leaves talks that another one replaces. Their unsent messages are kept for that one.
     async fn leave_all(&self, talks: Vec<TopicId>) -> Result<(), Failure> {
         for id in talks {
             self.release_unsent(id).await?;

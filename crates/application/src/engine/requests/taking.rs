@@ -1,6 +1,7 @@
-//! Takes the requests for this person out of the events of a topic, and stores them with their answers.
+//! Finds the requests for the user among the events of a topic, and stores them with their answers.
 //!
-//! Must never store a ticket, which is a secret: it stays sealed in its event.
+//! A request names no receiver, so the topic's actor passes each one here, and this file tries to open it. Must never
+//! store a ticket, which is a secret: it stays sealed in its event.
 
 use kukuri_domain::{
     AuthorId, EventId, SignedEvent, TopicId, TopicKeys, UnixMs,
@@ -21,16 +22,17 @@ use crate::{
     ports::{EntryStore, Page, RecordKey, StoreError, TopicBook},
 };
 
-/// Before the person who invites and the group. Not expendable: it has the user's answer.
+/// The prefix of the keys, which go on with the sender and the topic to join. Not expendable: an entry has the user's
+/// answer.
 const RECEIVED: RecordKey<ReceivedRequest> = record_key("invite/");
 
-/// Own posts of a topic that tell with whom this person wrote there.
+/// The number of newest own posts that are read to learn to whom the user has replied in a topic.
 const OWN_POSTS: u32 = 200;
 
-/// How long that is remembered: made-up people may ask many times in a second.
+/// The time for which that list is cached. Made-up identities may send many requests in a second.
 const FRIENDS_MS: u64 = 60_000;
 
-/// The invites that were kept, answered ones too, the newest first.
+/// Lists the stored requests, also the answered ones, newest first.
 pub(crate) async fn all_received(
     store: &dyn EntryStore,
 ) -> Result<Vec<ReceivedRequest>, StoreError> {
@@ -42,19 +44,20 @@ pub(crate) async fn all_received(
 /// A request that was stored.
 pub(in crate::engine) struct Taken {
     pub(in crate::engine) by: AuthorId,
-    /// Whether it only brings another ticket.
+    /// Whether it only renews a stored request with a new ticket.
     pub(in crate::engine) is_renewal: bool,
 }
 
 impl LocalEntries {
-    /// Looks at an invite that is in a topic, and stores it if it is for this person.
+    /// Stores the request in an event of `topic`, if it is for the user and [`judge`] keeps it.
     pub(in crate::engine) async fn take_request(
         &self,
         event: &SignedEvent,
         topic: &TopicKeys,
         book: &dyn TopicBook,
     ) -> Result<Option<Taken>, StoreError> {
-        // One after the other: each sees what the last one stored, and a flood takes one core at most.
+        // Take one request at a time. Each decision then sees the previous one, and a flood of requests uses at most
+        // one core.
         let _one_at_a_time = self.writing.lock().await;
         let now = self.clock.now().unix;
         let Some(mut received) = self.opened(event, topic.id, now).await else {
@@ -84,7 +87,8 @@ impl LocalEntries {
         Ok(Some(Taken { by, is_renewal }))
     }
 
-    /// The text in an invitation and its end, if it is for this person and ends within `life_ms`.
+    /// Opens a sealed event of another person. Returns its text and its end, if it is for the user and ends within
+    /// `life_ms`.
     pub(in crate::engine) async fn unseal(
         &self,
         event: &SignedEvent,
@@ -103,7 +107,7 @@ impl LocalEntries {
         Some((text, invitation.until))
     }
 
-    /// What an invite says, if it is for this person.
+    /// Reads the request in an event, if it is for the user and its ticket is the sender's own.
     async fn opened(
         &self,
         event: &SignedEvent,
@@ -113,7 +117,7 @@ impl LocalEntries {
         let by = event.author();
         let me = self.identity.author();
         let (ticket, until) = self.unseal(event, INVITATION_MS, now).await?;
-        // Whether its addresses can be right here is looked at when somebody joins by it.
+        // Allow loopback addresses here. The ticket is parsed again, with that check, when the user accepts.
         let ticket = Ticket::parse(&ticket, true).ok()?;
         let invited = ticket.name.invited_to_talk();
         if ticket.inviter != by
@@ -136,7 +140,7 @@ impl LocalEntries {
         })
     }
 
-    /// Whether this person answered them here, or talks with them.
+    /// Whether the user has replied to `other` in this topic, or has a talk with them.
     async fn has_written_with(
         &self,
         topic: TopicId,
@@ -158,7 +162,7 @@ impl LocalEntries {
             let named = tags
                 .filter(|tag| tag[0] == "p")
                 .filter_map(|tag| tag.get(1));
-            // What is no key names nobody.
+            // Skip a tag whose value is not a key.
             let named = named.filter_map(|key| key.parse().ok());
             friends.insert(topic, (now, named.collect()));
         }
@@ -169,7 +173,7 @@ impl LocalEntries {
         Ok(is_friend || talks.iter().any(|talk| talk.person == other))
     }
 
-    /// The ticket in an invite. `None` if the event is not here any more.
+    /// Opens the ticket of a request. Returns `None` if its event is no longer stored.
     pub(crate) async fn ticket(
         &self,
         received: &ReceivedRequest,
@@ -186,7 +190,7 @@ impl LocalEntries {
         })
     }
 
-    /// Stores what this person said to an invite.
+    /// Stores the user's answer to a request.
     pub(crate) async fn answer(
         &self,
         received: &ReceivedRequest,

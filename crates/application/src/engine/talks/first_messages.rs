@@ -1,8 +1,11 @@
-//! The messages that somebody wrote in a talk before it opened, as they travel and as this profile has stored them.
+//! The format of first messages, and the record of those that came.
 //!
-//! They come sealed in an event like that of the request, and let nobody in (ADR 0044). Must never take any
-//! from a public topic, nor from somebody who already writes in the talk: a thief of their identity has no
-//! place there.
+//! A first message is a copy of what somebody wrote in a talk that has not opened; `use_cases::talks` explains when it
+//! is sent and deleted. All first messages of one person come sealed in one event of a shared topic, of the same kind
+//! as a request (ADR 0044).
+//!
+//! Must never take any from a public topic, nor from somebody who already writes in the talk. A thief with their
+//! identity cannot post in the talk, and must not get his words into it this way.
 
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, SignedEvent, TopicId, TopicKeys, UnixMs,
@@ -19,26 +22,28 @@ use crate::{
     views::FirstMessage,
 };
 
-/// Before the author. Each other person has one entry. This person has one for each talk.
+/// The prefix of the keys, which go on with the author. Each other person has one entry. The user, whose messages come
+/// from their other devices, has one for each talk.
 const RECEIVED: RecordKey<ReceivedMessages> = record_key(PREFIX);
 pub(super) const PREFIX: &str = "first-message/";
 
-/// Most messages of one person that travel so.
+/// The most first messages of one person in a talk.
 pub(crate) const MESSAGES_MAX: usize = 20;
 
-/// Most characters of a message.
+/// The most characters of a first message.
 pub(crate) const TEXT_CHARS_MAX: usize = 500;
 
-/// Most messages that are remembered as gone.
+/// The most deleted messages whose times are remembered.
 const GONE_MAX: usize = 100;
 
-/// Most messages that the summary counts. 0.2.0 ignores a summary with more.
+/// The highest count in the summary. Release 0.2.0 ignores a summary with a higher one.
 const POSTS_MAX: usize = 10;
 
-/// A post, as far as it travels before its talk opens.
+/// A first message: the start of a post's text, and the number of its files.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Message {
-    /// The time of its post. It names the message, because an edit or another talk gives the post another id.
+    /// The time of its post, which identifies the message. The post's id cannot: it changes when an unsent message is
+    /// edited, or a post is copied to another talk.
     pub(crate) at: UnixMs,
     pub(crate) text: String,
     pub(crate) files: usize,
@@ -57,13 +62,14 @@ impl Message {
         }
     }
 
-    /// Whether it says all that its post says.
+    /// Whether it has the whole text of its post, and the post has no files.
     pub(crate) fn is_whole(&self) -> bool {
         !self.is_cut && self.files == 0
     }
 }
 
-/// JSON needs six bytes for the other control characters, and the messages would not fit into one seal.
+/// Whether a character is kept in a first message. Other control characters are dropped: JSON needs six bytes for each,
+/// and the messages would no longer fit into one seal.
 fn may_travel(c: char) -> bool {
     !c.is_control() || c == '\n' || c == '\t'
 }
@@ -71,7 +77,7 @@ fn may_travel(c: char) -> bool {
 /// The content of a seal: all messages of one person in one talk.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Sealed {
-    /// The newest message. 0.2.0 sends and reads only this.
+    /// The newest message, and the number of messages. Release 0.2.0 sends and reads only this.
     #[serde(flatten)]
     summary: FirstMessage,
     /// Oldest first.
@@ -83,7 +89,7 @@ pub(crate) struct Sealed {
 }
 
 impl Sealed {
-    /// The oldest of `messages` that are not gone.
+    /// Takes the oldest [`MESSAGES_MAX`] of `messages` whose times are not in `gone`.
     pub(crate) fn new(talk: TopicId, mut messages: Vec<Message>, mut gone: Vec<UnixMs>) -> Self {
         gone.sort_unstable_by(|one, other| other.cmp(one));
         gone.dedup();
@@ -143,7 +149,7 @@ pub(crate) struct ReceivedMessages {
     /// The time of the newest message that the user has seen.
     #[serde(default)]
     pub(crate) seen_up_to: UnixMs,
-    /// The newest event that brought any.
+    /// The position of the newest event that brought any of them.
     pub(crate) order: EventOrder,
     pub(crate) until: UnixMs,
 }
@@ -167,14 +173,15 @@ impl ReceivedMessages {
             .or(of_summary)
     }
 
-    /// Each message, with the place of its post if that has arrived.
+    /// Returns each message, with the position of its post if that has arrived.
     pub(crate) async fn messages_with_posts(
         &self,
         store: &dyn EventStore,
         me: AuthorId,
     ) -> Result<Vec<(Message, Option<EventOrder>)>, StoreError> {
         if self.messages.is_empty() && self.summary.posts > 0 {
-            // 0.2.0 sends its newest post without the time, so any post stands for it.
+            // Release 0.2.0 sends only a summary, without the time of the post. So any earlier post of the author
+            // counts as its post.
             let message = Message::new(self.order.at(), &self.summary.text, self.summary.files);
             let post = newest_post(store, me, self.talk(), self.by, message.at).await?;
             return Ok(vec![(message, post)]);
@@ -187,7 +194,8 @@ impl ReceivedMessages {
         Ok(messages)
     }
 
-    /// Adds what the other entry knows. Events come in any order, and from several devices of their author.
+    /// Merges two entries of one author. Their events come in any order, and from several devices. If the entries are
+    /// about different talks, the newer one replaces the other.
     fn merged(self, other: Self) -> Self {
         let (newer, older) = if self.order >= other.order {
             (self, other)
@@ -222,14 +230,14 @@ impl ReceivedMessages {
     }
 }
 
-/// The messages that came from all people.
+/// Lists the stored first messages of all people.
 pub(crate) async fn list_received(
     store: &dyn EntryStore,
 ) -> Result<Vec<ReceivedMessages>, StoreError> {
     LocalReader::new(store).list_values(RECEIVED).await
 }
 
-/// A person's messages in a talk.
+/// Finds a person's first messages for a talk.
 pub(crate) fn find(
     all: &[ReceivedMessages],
     by: AuthorId,
@@ -238,7 +246,7 @@ pub(crate) fn find(
     all.iter().find(|one| one.by == by && one.talk() == talk)
 }
 
-/// The place of the post that `by` wrote in a talk at this time, if it is stored.
+/// The position of the post that `by` wrote in a talk at this time, if it is stored.
 pub(crate) async fn post_at(
     store: &dyn EventStore,
     me: AuthorId,
@@ -250,7 +258,7 @@ pub(crate) async fn post_at(
     Ok(post.filter(|order| order.at() == at))
 }
 
-/// The place of the newest post that `by` wrote in a talk up to this time.
+/// The position of the newest post that `by` wrote in a talk up to this time.
 async fn newest_post(
     store: &dyn EventStore,
     me: AuthorId,
@@ -301,7 +309,8 @@ impl LocalEntries {
             return Ok(false);
         }
         if self.has_written_in(talk, by).await? {
-            // A deletion still counts: the post of that message will never come.
+            // The author writes in the talk already, so take no more texts. Still take the deletions: an unsent message
+            // that was deleted never becomes a post, so nothing else would remove its first message.
             if sealed.gone.is_empty() {
                 return Ok(false);
             }
@@ -326,7 +335,7 @@ impl LocalEntries {
         if known.as_ref() == Some(&merged) {
             return Ok(false);
         }
-        // It has no end: the messages of an accepted talk stay until it opens.
+        // The entry does not expire, because the messages of an accepted talk stay until it opens.
         self.overwrite(key(), Some(&merged)).await?;
         Ok(true)
     }

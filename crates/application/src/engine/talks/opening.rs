@@ -1,6 +1,7 @@
-//! The two sealed events by which a talk opens without a meeting, as they travel and as this profile has stored them.
+//! The format of the two sealed events by which a talk opens without a meeting, and the record of those that came.
 //!
-//! Must never hold a secret or the field `topic_id`, by which earlier releases know first messages.
+//! `use_cases::talks::opening` has the steps. Such an event must never hold a secret. Nor may it have a field
+//! `topic_id`, because earlier releases would then take it for first messages.
 
 use kukuri_domain::{
     EventOrder, SignedEvent, TopicId, TopicKeys, UnixMs, VerifiedEvent, limits::PARCEL_LIFE_MS,
@@ -15,28 +16,28 @@ use crate::{
     ports::{RecordKey, StoreError},
 };
 
-/// Before the talk. Expendable: the person who waits sends their `Join` again.
+/// The prefix of the keys, which go on with the talk. Expendable: the person who waits sends their `Join` again.
 const RECEIVED: RecordKey<ReceivedOpening> = record_key("opening/").expendable();
 
-/// For how long such an event stays in its topic, in milliseconds.
+/// The time for which such an event stays in its topic, in milliseconds.
 pub(crate) const OPENING_MS: u64 = PARCEL_LIFE_MS;
 
-/// The longest text that fits a parcel when it is sealed.
+/// The longest text that still fits a parcel of a mailbox when it is sealed.
 pub(crate) const OPENING_BYTES_MAX: usize = 20 * 1024;
 
-/// The content of a seal.
+/// The text in such an event. It has either `join` or `log`.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct Opening {
     pub(crate) talk: TopicId,
-    /// From the person who has accepted.
+    /// The `Join` statement of the person who has accepted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) join: Option<SignedEvent>,
-    /// The answer of the person who has asked.
+    /// The membership log with which the person who has asked answers.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) log: Vec<SignedEvent>,
 }
 
-/// The newest such event of a talk.
+/// The record of the newest such event that came for a talk.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct ReceivedOpening {
     pub(crate) talk: TopicId,
@@ -44,12 +45,13 @@ pub(crate) struct ReceivedOpening {
     pub(crate) through: TopicId,
     order: EventOrder,
     until: UnixMs,
-    /// Whether it is dealt with. Each start looks at the newest events again.
+    /// Whether it has been handled. The record stays, because the node looks at the newest events again at each start.
     is_done: bool,
 }
 
 impl LocalEntries {
-    /// Records an event of `topic`, if it is a step of the other person of a talk. Returns whether it is.
+    /// Records an event of `topic`, if the other person of a talk sent it to open that talk, and it is the newest.
+    /// Returns whether it did.
     pub(in crate::engine) async fn take_opening(
         &self,
         event: &SignedEvent,
@@ -81,14 +83,15 @@ impl LocalEntries {
         Ok(true)
     }
 
-    /// Those that are not dealt with.
+    /// Lists the recorded events that have not been handled.
     pub(crate) async fn list_openings(&self) -> Result<Vec<ReceivedOpening>, StoreError> {
         let mut all = self.reader().list_values(RECEIVED).await?;
         all.retain(|one| !one.is_done);
         Ok(all)
     }
 
-    /// The genuine `Join` and log in a recorded event. It has neither if it is no longer here.
+    /// Reads the `Join` and the log in a recorded event, without statements whose signature is wrong. Returns neither
+    /// if the event is no longer stored.
     pub(crate) async fn read_opening(
         &self,
         received: &ReceivedOpening,
@@ -105,7 +108,7 @@ impl LocalEntries {
         Ok((None, Vec::new()))
     }
 
-    /// Records that an event is dealt with, unless a newer one has replaced it.
+    /// Records that an event has been handled, unless a newer one has replaced it.
     pub(crate) async fn finish_opening(
         &self,
         received: &ReceivedOpening,

@@ -1,6 +1,6 @@
-//! What this person wrote in a talk while this device waited to be let in, as this profile has stored it.
+//! Stores unsent messages: what the user wrote in a talk while this device waited to be let in.
 //!
-//! Each message is an entry of its own, until it is a post.
+//! Each message is a local entry of its own, until `use_cases::talks::answering` has posted it.
 
 use kukuri_domain::{AuthorId, EventId, SignedEvent, TopicId, UnixMs};
 use kukuri_protocol::json::record_key;
@@ -12,11 +12,12 @@ use crate::{
     ports::{EntryStore, RecordKey, StoreError},
 };
 
-/// Before the other person and the time. Not expendable: it may be the only copy of the message.
+/// The prefix of the keys, which go on with the other person and the time. Not expendable: an entry may be the only
+/// copy of its message.
 const UNSENT: RecordKey<UnsentMessage> = record_key(PREFIX);
 pub(super) const PREFIX: &str = "waiting-line/";
 
-/// An own post that its talk does not take yet.
+/// A message of the user that cannot be posted before its talk opens.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct UnsentMessage {
     /// The other person.
@@ -24,7 +25,8 @@ pub(crate) struct UnsentMessage {
     /// Its talk. `None` after the node has left that for a newer talk with the person, which gets the message.
     pub(crate) talk: Option<TopicId>,
     pub(crate) at: UnixMs,
-    /// `None` if it was deleted.
+    /// The signed post. `None` if the user has deleted it: the entry stays, so that the other person's node learns to
+    /// delete its first message too.
     pub(crate) post: Option<SignedEvent>,
 }
 

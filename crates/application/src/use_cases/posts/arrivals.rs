@@ -1,7 +1,12 @@
-//! Reads posts in the order in which they arrived, from a cursor on.
+//! Reads posts in the order in which they arrived, from a cursor on. Bots use this to handle each post, also after a
+//! restart.
 //!
-//! Must never move a cursor past a post that the reader would see and has not got. Where that cannot be known, a
-//! post comes twice.
+//! The store gives each post an *arrival number*: the millisecond of its arrival times [`ARRIVALS_PER_MS`], plus a
+//! count. The numbers belong to one topic of the store, the cursor's *source*. When a topic is recreated, or a
+//! community gets another founder, the source changes, and the cursor is translated.
+//!
+//! Must never move a cursor past a post that the reader would see and has not got. Where that cannot be known, a post
+//! comes twice.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,13 +26,13 @@ use crate::{
 /// A position in the order in which this device received the posts of a topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Cursor {
-    /// The topic of the store that numbered the posts. A new founder or a move puts another one in its place.
+    /// The topic of the store that numbered the posts.
     source: TopicId,
     /// The arrival number of the last post before the position.
     arrival: u64,
     /// When the reader came to the position.
     reached_at: UnixMs,
-    /// The position in the source before this one, whose posts may come again as copies.
+    /// The position in the previous source. The new source may have copies of posts that the reader got there.
     earlier: Option<EarlierPosition>,
 }
 
@@ -44,7 +49,7 @@ impl Cursor {
     }
 }
 
-/// Where a reader left a source.
+/// The position at which a reader left a source.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 struct EarlierPosition {
     source: TopicId,
@@ -56,7 +61,7 @@ struct EarlierPosition {
 pub struct ArrivedPost {
     /// The post as it is now.
     pub post: PostView,
-    /// Where to go on once it is handled.
+    /// The cursor to continue from once the post is handled.
     pub cursor: Cursor,
 }
 
@@ -65,9 +70,9 @@ pub struct ArrivedPost {
 pub struct Arrivals {
     /// The posts, without those of muted authors.
     pub posts: Vec<ArrivedPost>,
-    /// Where to go on once all of them are handled.
+    /// The cursor to continue from once all of them are handled.
     pub cursor: Cursor,
-    /// Whether more has arrived behind `cursor`. It can be so although `posts` is empty.
+    /// Whether more posts have arrived after `cursor`. This can be true although `posts` is empty.
     pub has_more: bool,
 }
 
@@ -79,7 +84,7 @@ impl Local {
         limit: u32,
         scope: Scope,
     ) -> Result<Arrivals, Failure> {
-        // Without a node the database may have a schema that numbers nothing.
+        // Require a running node. Only a node migrates the database, and an old schema has no arrival numbers.
         self.node()?;
         let stored = self.stored();
         let (_, source) = stored.resolve_source(topic, scope).await?;
@@ -103,7 +108,8 @@ impl Local {
             let cursor = after.moved_to(arrival, now);
             Some(ArrivedPost { post, cursor })
         });
-        // A cursor beyond `last` is from a database that this one has replaced, and comes back to it here.
+        // A page that is not full ends at the store's last number. That also brings back a cursor that lies beyond it,
+        // as one does after the database was restored from a backup.
         let end_of_full_page = found.posts.get(limit as usize - 1);
         let arrival = end_of_full_page.map_or(found.last, |(arrival, _)| *arrival);
         Ok(Arrivals {
@@ -115,7 +121,8 @@ impl Local {
 }
 
 impl Stored {
-    /// The same position among the posts of `source`. Without a cursor it is behind all of them.
+    /// Translates a cursor into the same position among the posts of `source`. Without a cursor, the position is after
+    /// the last post.
     async fn adapt_cursor(
         &self,
         cursor: Option<Cursor>,
@@ -135,7 +142,8 @@ impl Stored {
                 source: cursor.source,
                 arrival: cursor.arrival,
             });
-            // The reader has no post of a recreated topic yet. Other sources agree only on the millisecond.
+            // A recreated topic has only posts that are new to the reader, so begin at its start. Any other source has
+            // the same posts under other numbers, so begin at the millisecond of the old position.
             cursor.arrival = if source.earlier.contains(&cursor.source) {
                 0
             } else {
@@ -143,7 +151,9 @@ impl Stored {
             };
             cursor.source = shown;
         }
-        // A clock that was once ahead leaves its numbers ahead. A restored database numbers by the true time again.
+        // After a clock was ahead, the store goes on numbering from that future time. A restored database numbers by
+        // the true time again, so its new posts would lie before such a cursor. Go back to the time at which the reader
+        // really came to the position.
         if time_of(cursor.arrival) > cursor.reached_at
             && self.store.arrivals(shown, cursor.arrival, 1).await?.last < cursor.arrival
         {

@@ -1,6 +1,7 @@
-//! Adding, removing and listing bookmarks.
+//! Adds, removes and lists bookmarks.
 //!
-//! Owns the record that each change stores. Must never reveal a bookmark to other people.
+//! Each change stores a record with its time, and a removal is a record too, so that the newest change wins among the
+//! user's devices. Must never reveal a bookmark to other people.
 
 use std::collections::BTreeSet;
 
@@ -18,13 +19,13 @@ use crate::{
     views::BookmarkView,
 };
 
-/// Which bookmarks are wanted.
+/// A request for a page of bookmarks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct BookmarkQuery {
-    /// How many at most, up to [`PAGE_POSTS_MAX`].
+    /// The most bookmarks to return, up to [`PAGE_POSTS_MAX`].
     pub limit: u32,
-    /// Only posts that were kept before this time.
+    /// Only posts that were bookmarked before this time.
     #[serde(default)]
     pub before: Option<UnixMs>,
 }
@@ -73,7 +74,7 @@ impl Local {
         };
         let is_applied = match node.engine.topic(&record.topic) {
             Some(topic) => topic.set_bookmark(record).await?,
-            // A topic that was left can still be read.
+            // A topic that was left has no actor, but its posts can still be read and bookmarked.
             None => node.stored.store.set_bookmark(record).await?,
         };
         node.devices.changed();
@@ -92,6 +93,7 @@ impl Stored {
         let joined = self.list_joined().await?;
         let communities = self.list_communities().await?;
         let view = |mut kept: StoredBookmark| {
+            // A bookmark in a community may name its circle topic, which views never show.
             if let Some(community) = communities
                 .iter()
                 .find(|it| it.circle.id() == kept.record.topic)

@@ -1,6 +1,8 @@
-//! Posts as requests return them: with the post that each replies to, the state of its files, and the delivery of own ones.
+//! Completes the views of posts before a request returns them.
 //!
-//! Must never show the text of a parent that was deleted, hidden or may be a thief's, or whose author is muted.
+//! The store returns a post with its edits and reactions. This file adds the author's role, the post that it replies to
+//! (its *parent*), the state of its files and, for an own post, its delivery. Must never show the text of a parent that
+//! was deleted or hidden, that a thief may have written, or whose author is muted.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,11 +18,11 @@ use crate::{
     views::{DeliveryView, FileView, ParentState, ParentView, PostView, Reach, TopicView},
 };
 
-/// How many of a topic's newest posts are searched for one that is not deleted.
+/// The number of newest posts that are searched for one that is not deleted.
 const LAST_POSTS_MAX: u32 = 32;
 
 impl Local {
-    /// Adds the newest post to the view of each private topic.
+    /// Adds the newest post to the view of each private topic. If the topic has none, that of an earlier topic is used.
     pub(crate) async fn add_last_posts(&self, views: &mut [TopicView]) -> Result<(), Failure> {
         for view in views {
             if view.visibility == Visibility::Private && view.posts > 0 {
@@ -51,6 +53,7 @@ impl Local {
         Ok(posts)
     }
 
+    /// Completes posts of several topics, such as the results of a search.
     pub(crate) async fn complete_posts_by_topic(
         &self,
         sources: &BTreeMap<TopicId, Source>,
@@ -111,7 +114,8 @@ impl Local {
                 if *holder == topic {
                     post.delivery = delivery;
                 } else {
-                    // An earlier post no longer travels, so it must not look as if it waited.
+                    // This post is in a topic that the user has moved away from, where nothing is delivered any more.
+                    // So it is marked as undelivered if nobody has it, and never shown as on its way.
                     let is_missed =
                         |it: DeliveryView| it.reach == Reach::Waiting && it.people != Some(0);
                     post.is_undelivered =
@@ -167,7 +171,7 @@ impl Stored {
 
     async fn find_last_post(&self, source: &Source) -> Result<Option<PostView>, Failure> {
         for topic in source.all_shown() {
-            // The newest is seldom deleted.
+            // Read one post first, because the newest is seldom deleted.
             for limit in [1, LAST_POSTS_MAX] {
                 let page = self
                     .store
@@ -182,6 +186,7 @@ impl Stored {
     }
 }
 
+/// The view of a parent whose text is not shown.
 fn hidden(state: ParentState) -> ParentView {
     ParentView {
         state,

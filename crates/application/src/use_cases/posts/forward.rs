@@ -1,7 +1,7 @@
-//! Forwarding: the user's own copy of a post, or of one of its files (ADR 0013).
+//! Forwards a post, or one of its files, as a new post of the user (ADR 0013).
 //!
-//! A copy names neither the author nor the topic of the original. Must never copy from a private topic
-//! into a public one without the user's word.
+//! The copy names neither the author nor the topic of the original. Must never copy from a private topic into a public
+//! one without the user's consent.
 
 use kukuri_domain::{EventId, FileId, TopicRef, topic::Visibility};
 
@@ -13,11 +13,11 @@ use crate::{
     views::PostView,
 };
 
-/// What the user has agreed to for a copy.
+/// What the user has agreed to when they forwarded.
 pub(crate) struct Consent {
-    /// It may leave a private topic for a public one.
+    /// The copy may go from a private topic into a public one.
     pub(crate) to_public: bool,
-    /// Its files may hold a location.
+    /// Its files may name the location where they were made.
     pub(crate) with_location: bool,
     /// The timer that the user was shown, 0 for none.
     pub(crate) timer_ms: Option<u64>,
@@ -40,6 +40,7 @@ impl Running {
         if let Some(file) = file {
             let at = files.iter().position(|one| one.id == file);
             let only = files.remove(at.ok_or(AttachmentProblem::NoSuchFile)?);
+            // A video takes its poster along.
             files.retain(|one| only.poster.as_ref() == Some(&one.url));
             files.insert(0, only);
         } else {

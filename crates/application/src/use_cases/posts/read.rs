@@ -28,18 +28,18 @@ pub enum Before {
     Time(UnixMs),
 }
 
-/// Which posts are wanted.
+/// A request for a page of posts.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ReadQuery {
-    /// In which topic.
+    /// The topic to read.
     pub topic: TopicRef,
-    /// How many at most, up to [`PAGE_POSTS_MAX`].
+    /// The most posts to return, up to [`PAGE_POSTS_MAX`].
     pub limit: u32,
-    /// Only those before; all when `None`.
+    /// Only posts before this point. `None` asks for the newest.
     #[serde(default)]
     pub before: Option<Before>,
-    /// Only those of this author.
+    /// Only posts of this author.
     #[serde(default)]
     pub author: Option<AuthorId>,
     /// Only the first posts of threads, and answers to posts that are not here.
@@ -68,8 +68,8 @@ pub struct Posts {
     pub topic: TopicView,
     /// Its posts.
     pub posts: Vec<PostView>,
-    /// With the newest page of everybody's posts: the late posts that lie before it, oldest first, up to the
-    /// same limit. Absent if there are none.
+    /// Unread posts that arrived late, and so are older than this page. They come oldest first, up to the same limit,
+    /// and only with the newest page of an unfiltered query. Absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<PostView>>", optional))]
     pub earlier: Vec<PostView>,
@@ -82,6 +82,7 @@ impl Local {
         scope: Scope,
     ) -> Result<Posts, Failure> {
         let stored = self.stored();
+        // A topic that was left can still be read.
         let mut topic = match self.load_topic_view(&query.topic).await {
             Err(error) if error.code == Code::NotJoined => {
                 stored.load_left_view(&query.topic).await?
@@ -133,6 +134,8 @@ impl Local {
         self.complete_posts(&source, posts).await
     }
 
+    /// Reads posts by their ids. If none is stored, they may be unsent messages of a direct message that has not
+    /// opened.
     pub(crate) async fn get_posts(
         &self,
         topic: &TopicRef,
@@ -171,6 +174,7 @@ impl Local {
         Ok(post)
     }
 
+    /// Lists the unread posts that arrived after a newer one had been read.
     pub(crate) async fn list_late_posts(
         &self,
         topic: &TopicRef,
@@ -246,7 +250,7 @@ impl Stored {
         let limit = PAGE_POSTS_MAX;
         let reader = self.profile.author;
         let mut posts = Vec::new();
-        // A thread lies in one topic.
+        // A thread never spans topics, so at most one of these has it.
         for topic in source.all_shown() {
             posts.extend(
                 source.views_of(topic, self.store.thread(topic, root, limit, reader).await?),
@@ -288,7 +292,8 @@ impl Stored {
         Ok((post, is_foreign))
     }
 
-    /// A post of either topic: whoever names it wants it, also from outside the circle.
+    /// Finds a post by its id or the start of it. In a community this also finds a post that is not approved, because
+    /// the user has asked for exactly that one.
     pub(crate) async fn find_post(
         &self,
         joined: &JoinedTopic,

@@ -1,4 +1,7 @@
-//! Searches posts.
+//! Searches the text of posts, in one topic or in all that are joined.
+//!
+//! The store has the index. This file chooses the topics of the store to search, and gives each hit the topic in which
+//! the user sees it.
 
 use std::collections::BTreeMap;
 
@@ -15,16 +18,16 @@ use crate::{
     views::FoundView,
 };
 
-/// What is searched for.
+/// A request to search posts.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct FindQuery {
     /// Words that must all occur.
     pub text: String,
-    /// Where; in all joined topics when `None`.
+    /// The topic to search. `None` searches all joined topics.
     #[serde(default)]
     pub topic: Option<TopicRef>,
-    /// How many at most, up to [`PAGE_POSTS_MAX`].
+    /// The most posts to return, up to [`PAGE_POSTS_MAX`].
     pub limit: u32,
     /// Only posts before this time.
     #[serde(default)]
@@ -84,7 +87,8 @@ impl Stored {
     }
 }
 
-/// The topic that shows this post of the store's topic `holder`; `None` if a host has hidden it.
+/// The joined topic in which the user sees a post that the store keeps under `holder`. Returns `None` if a host of the
+/// community has hidden the post.
 pub(crate) fn showing<'a>(
     topics: &'a [JoinedTopic],
     sources: &BTreeMap<TopicId, Source>,

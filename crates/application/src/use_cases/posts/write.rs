@@ -1,4 +1,7 @@
 //! Posts, edits, reacts and deletes.
+//!
+//! In a direct message that has not opened, an edit or a deletion may mean an unsent message, and must also reach the
+//! first messages that the other person has got. `talks` explains both.
 
 use kukuri_domain::{EventId, TopicRef};
 

@@ -1,7 +1,8 @@
-//! Lets the user write in a talk that has not let this device in yet.
+//! Unsent messages: what the user writes in a talk that they have accepted, before it has let this device in.
 //!
-//! Owns these messages until they are posts. Must never lose one, nor post one twice: its entry goes only after
-//! its post is stored, and posting it again makes the same event.
+//! The talk's topic takes no post from this device yet, so each message is stored as a local entry, and posted when the
+//! talk opens. Must never lose a message, nor post one twice: its entry is deleted only after its post is stored, and
+//! posting it again makes the same event.
 
 use kukuri_domain::{EventId, SignedEvent, TopicId, UnixMs, event::Draft};
 
@@ -21,8 +22,8 @@ use crate::{
 };
 
 impl Talks {
-    /// Signs the next message of a talk in which this device waits. Returns `None` in any other topic.
-    /// `is_plain` says that the post has no files and is no reply.
+    /// Signs an unsent message, if `topic` is a talk in which this device waits. Returns `None` for any other topic.
+    /// `is_plain` says that the message has no files, and is no reply or quote; only such a message can wait.
     pub(crate) async fn sign_unsent(
         &self,
         topic: &TopicHandle,
@@ -38,7 +39,8 @@ impl Talks {
         }
         check_message(text)?;
         let event = topic.sign_post(text, None, &[], None).await?;
-        // The time names the message, and the clock may have gone back since the last start.
+        // A message is identified by its time, so it must be later than the last one, even if the clock has gone back
+        // since that was written.
         let event = match messages.last() {
             Some(last) if last.at >= event.order().at() => {
                 self.sign_at(topic, text, UnixMs(last.at.0 + 1)).await?
@@ -83,7 +85,8 @@ impl Talks {
             return Ok(None);
         };
         if store.missing(talk.topic, vec![id]).await?.is_empty() {
-            // The node stopped between the post and the removal of its entry.
+            // The message is a post already, and the node stopped before it deleted the entry. The caller changes the
+            // post.
             return Ok(None);
         }
         message.post = None;
@@ -129,7 +132,7 @@ impl Talks {
         Ok(())
     }
 
-    /// Keeps the messages of a talk for the one that replaces it.
+    /// Detaches the unsent messages from a talk that is being left, so that the next talk with that person gets them.
     pub(super) async fn release_unsent(&self, talk: TopicId) -> Result<(), Failure> {
         for message in all_unsent(self.ports.store.as_ref()).await? {
             if message.talk == Some(talk) {
@@ -143,20 +146,20 @@ impl Talks {
         Ok(())
     }
 
-    /// The talk with another person that this topic is, if this device waits to be let in.
+    /// Like [`talk_of`](Self::talk_of), but only if this device waits to be let in.
     async fn waiting_talk(&self, topic: &TopicHandle) -> Result<Option<Talk>, Failure> {
         let is_waiting = standing_in(topic) == Some(Standing::Waiting);
         let Some(group) = topic.group().filter(|_| is_waiting) else {
             return Ok(None);
         };
-        // A member that checks another ticket stands as waiting too.
+        // A device that is a member also stands as waiting while it checks a further ticket. It can post as usual.
         if group.roster().await?.is_in {
             return Ok(None);
         }
         self.talk_of(topic).await
     }
 
-    /// The talk with another person that this topic is.
+    /// Returns the talk if this topic is one with another person, and `None` for the notes and all other topics.
     pub(super) async fn talk_of(&self, topic: &TopicHandle) -> Result<Option<Talk>, Failure> {
         if topic.group().is_none() {
             return Ok(None);

@@ -1,8 +1,8 @@
-//! The shared topics that carry a request to a person.
+//! Chooses the *carriers* of a request: the shared topics through which it travels to a person.
 //!
-//! Must never choose a public topic if the two share a private one: a removed device keeps the person's
-//! identity and can open their requests, but gets no new events of a private topic. Must never choose one that
-//! the [`Gate`] has closed.
+//! Must never choose a public topic if the two share a private one. A removed device keeps the person's identity and
+//! can open their requests, but gets no new events of a private topic. Must never choose a topic that the [`Gate`] has
+//! closed, which it does where a thief of either person may still read.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -28,20 +28,21 @@ pub(super) struct Carriers {
     pub(super) gate: Gate,
 }
 
-/// The way of a request to a person.
+/// The result of choosing carriers for one person.
 pub(super) enum Route {
     /// These topics carry it.
     Through(Vec<Carrier>),
     /// The two share private topics, and a thief may read each.
     Closed,
-    /// They share only public topics, where a thief of one of them reads. That needs the user's yes.
+    /// They share only public topics, and a thief has the identity of one of them. The user must agree to send it.
     Exposed(Vec<Carrier>),
     /// They share no topic.
     None,
 }
 
 impl Route {
-    /// The carriers of a request that the user makes now. It waits if there are none.
+    /// Returns the carriers for a request that the user makes now. An empty list means that the request must wait for a
+    /// safe topic.
     pub(super) fn choose(self, through_public: bool) -> Result<Vec<Carrier>, TalkProblem> {
         match self {
             Self::Through(carriers) => Ok(carriers),
@@ -57,11 +58,11 @@ impl Route {
 #[derive(Clone)]
 pub(super) struct Carrier {
     pub(super) topic: TopicHandle,
-    /// The people with a place; `None` in a public topic.
+    /// The members; `None` in a public topic.
     pub(super) members: Option<Vec<AuthorId>>,
     /// The authors of the connected peers.
     pub(super) connected: BTreeSet<AuthorId>,
-    /// The endpoints that have a place or are connected, each with its person.
+    /// The devices of the members and the connected peers, each with its person.
     devices: Vec<(AuthorId, PeerId)>,
 }
 
@@ -127,7 +128,7 @@ impl Carriers {
         })
     }
 
-    /// The way of a request through any topic that the two share.
+    /// Chooses among all topics that the two share. Public ones count only if they share no private one.
     pub(super) async fn route_to(&self, person: AuthorId) -> Result<Route, Failure> {
         if let Some(route) = self.private_route_to(person) {
             return Ok(route);
@@ -141,7 +142,8 @@ impl Carriers {
         Ok(self.public_route(best(shared, person), person))
     }
 
-    /// The way of an invite to somebody who is known from the topic `from`.
+    /// Chooses the carriers of an invite to somebody whom the user knows from the topic `from`. That topic is preferred
+    /// if it is private and safe.
     pub(super) fn route_from(&self, person: AuthorId, from: &Carrier) -> Route {
         if from.members.is_none() {
             let private = self.private_route_to(person);
@@ -153,7 +155,7 @@ impl Carriers {
         self.private_route_to(person).unwrap_or(Route::Closed)
     }
 
-    /// The way through the private topics that the two share. `None` if there are none.
+    /// Chooses among the private topics that the two share. Returns `None` if they share none.
     pub(super) fn private_route_to(&self, person: AuthorId) -> Option<Route> {
         let mut shared = self.private(person);
         if shared.is_empty() {
@@ -167,7 +169,8 @@ impl Carriers {
         })
     }
 
-    /// The carriers of a talk's first messages. With `is_empty` they have no text, and may pass a thief.
+    /// Chooses the carriers of a talk's first messages. `is_empty` says that the seal has only deletions and no text,
+    /// so it may go through a topic that a thief reads.
     pub(super) fn for_first_messages(&self, person: AuthorId, is_empty: bool) -> Vec<Carrier> {
         match self.private_route_to(person) {
             Some(Route::Through(carriers)) => carriers,
@@ -185,7 +188,8 @@ impl Carriers {
             .collect()
     }
 
-    /// Whether the person would send a request through this topic, by the same rule. Otherwise it may be a thief's.
+    /// Whether the person's own node would have chosen the topic `through` for a request. A request that came through
+    /// any other topic may be from a thief of their identity.
     pub(super) fn is_expected(&self, person: AuthorId, through: TopicId) -> bool {
         let private = self.private(person);
         if private.is_empty() {
@@ -211,7 +215,7 @@ impl Carriers {
         }
     }
 
-    /// The private topics that the person shares, which exclude all others as carriers.
+    /// The private topics of which the person is a member.
     fn private(&self, person: AuthorId) -> Vec<&Carrier> {
         let shared = self.topics.iter().filter(|one| one.has_member(person));
         shared
@@ -219,6 +223,7 @@ impl Carriers {
             .collect()
     }
 
+    /// Whether the person is a member of a private topic, or has been connected or written in a public one.
     async fn was_seen(&self, carrier: &Carrier, person: AuthorId) -> Result<bool, Failure> {
         if carrier.members.is_some() {
             return Ok(carrier.has_member(person));
@@ -233,7 +238,7 @@ impl Carriers {
     }
 }
 
-/// One topic in which the person is connected, or else a few.
+/// Picks one topic in which the person is connected now, or else up to [`CARRIERS_MAX`] topics.
 fn best(shared: Vec<&Carrier>, person: AuthorId) -> Vec<Carrier> {
     match shared.iter().find(|one| one.connected.contains(&person)) {
         Some(connected) => vec![Carrier::clone(connected)],

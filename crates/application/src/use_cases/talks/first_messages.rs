@@ -1,4 +1,8 @@
-//! Sends the first messages of a talk through a shared topic, so that the two can write before it opens.
+//! Sends first messages: copies of what the user wrote in a talk that has not opened, sealed for the other person.
+//!
+//! One event has all of the user's messages, so each new message, edit or deletion sends the whole list again. A
+//! background task *reviews* the talks after each change: it sends what has changed, and deletes the received first
+//! messages whose posts have arrived.
 //!
 //! Must never send them through a public topic, where a removed device of either person could open them.
 
@@ -23,36 +27,38 @@ use crate::{
     views::{Hold, TopicEvent},
 };
 
-/// Least time between two reviews.
+/// The shortest time between two reviews.
 const PAUSE: Duration = Duration::from_secs(2);
 
-/// Most time between two reviews while a lost device holds messages back. No event tells that a warning has ended.
+/// The longest time between two reviews while messages are held back because of a lost device. No event announces the
+/// end of that danger.
 const RECHECK: Duration = Duration::from_secs(60);
 
-/// The newest own posts of a talk among which its first messages are looked for.
+/// The number of newest own posts that are read to build the first messages of a talk.
 const POSTS_READ_MAX: u32 = 1_000;
 
-/// Expendable: without it the messages go once more, which the receiver does not notice.
+/// The last sending of each talk. Expendable: without it the messages are sent once more, which the receiver does not
+/// notice.
 const SENDINGS: RecordKey<BTreeMap<TopicId, Sending>> = record_key("talks/sent-lines").expendable();
 
-/// The events that have the messages of a talk. Otherwise each start would add more, and they would crowd the posts
-/// out of a mailbox.
+/// The record of a sending, which outlasts a restart. Without it each start would send the same messages again, and
+/// those events would crowd the posts of the shared topic out of its mailbox.
 #[derive(Serialize, Deserialize)]
 struct Sending {
-    /// Of the messages and of where they went. The record keeps no text, which the user may delete.
+    /// A hash of the messages and their carriers. The record keeps no text, because the user may delete that.
     digest: String,
     at: UnixMs,
     until: UnixMs,
     events: Vec<(TopicId, EventId)>,
 }
 
-/// What was last sent for a talk.
+/// The first messages that this node has last sent for a talk since it started.
 #[derive(Clone)]
 pub(crate) struct Sent {
     pub(crate) to: AuthorId,
-    /// The end of the request that it followed, and the messages.
+    /// The end of the request, at which the messages end too, and the messages.
     content: (UnixMs, Sealed),
-    /// Its event in each shared topic.
+    /// The event that has them in each carrier.
     pub(crate) events: Vec<(TopicId, EventId)>,
 }
 
@@ -62,11 +68,11 @@ impl Sent {
     }
 }
 
-/// For each talk, the newest event with messages that its listeners have heard of.
+/// For each talk, the newest event with first messages that was announced to its subscribers.
 type Announced = BTreeMap<TopicId, EventId>;
 
 impl Talks {
-    /// Follows the messages of the talks that have not opened, until the future is dropped.
+    /// Reviews the talks that have not opened after each change, until the future is dropped.
     pub(crate) async fn follow_first_messages(self) {
         let changed = Arc::new(Notify::new());
         let mut announced = Announced::new();
@@ -87,8 +93,8 @@ impl Talks {
         }
     }
 
-    /// Sends the messages of a topic at once, if it is a talk that has not opened: the node may end with the
-    /// command that wrote one. After a failure the next review tries again.
+    /// Sends the first messages now, if the topic is a talk that has not opened. The next review may come too late,
+    /// because a node that was started for one command ends with it. After a failure that review tries again.
     pub(crate) async fn send_first_messages_of(&self, topic: &TopicHandle) {
         let sending = async {
             if let Some(talk) = self.talk_of(topic).await? {
@@ -103,7 +109,7 @@ impl Talks {
         }
     }
 
-    /// Why some of what this person wrote in a talk waits until it opens.
+    /// Returns the reason why some of the user's messages will not reach the other person before the talk opens.
     pub(crate) async fn hold_of(&self, joined: &JoinedTalk) -> Result<Option<Hold>, Failure> {
         if !joined.is_unopened() || joined.talk.person == self.me() {
             return Ok(None);
@@ -127,12 +133,13 @@ impl Talks {
         Ok(hold.or(is_over_limit.then_some(Hold::OverLimit)))
     }
 
-    /// What this node has last sent for a talk.
+    /// Returns the first messages that this node has last sent for a talk.
     pub(crate) async fn get_sent_messages(&self, talk: TopicId) -> Option<Sent> {
         self.sent_messages.lock().await.get(&talk).cloned()
     }
 
-    /// For each talk whose messages are in one of these events, the own posts among the messages.
+    /// Finds the talks whose first messages are in one of these events. Returns each with the own posts that those
+    /// messages are copies of.
     pub(crate) async fn list_posts_sent_in(
         &self,
         events: &[EventId],
@@ -152,7 +159,8 @@ impl Talks {
         Ok(talks)
     }
 
-    /// Returns whether a lost device holds any messages back.
+    /// Tidies the received first messages, and sends the own ones. Returns whether any are held back because of a lost
+    /// device.
     async fn review_first_messages(&self, announced: &mut Announced) -> Result<bool, Failure> {
         self.engine.all_topics().await;
         let talks = self.list_joined(|_| true).await?;
@@ -163,7 +171,8 @@ impl Talks {
             if let Some(joined) = joined.filter(|one| one.talk.person == received.by)
                 && announced.insert(received.talk(), id) != Some(id)
             {
-                // Earlier clients fail on an unknown type of event.
+                // Announce new first messages as a changed post. Clients of earlier releases fail on a type of event
+                // that they do not know.
                 joined.topic.announce(TopicEvent::PostChanged { id });
             }
         }
@@ -174,7 +183,8 @@ impl Talks {
         Ok(is_held)
     }
 
-    /// Deletes the messages whose posts have arrived, and an entry for which no talk waits any more.
+    /// Deletes the received first messages whose posts have arrived. Deletes all of them if they have ended, unless
+    /// their talk is joined and still waits to open.
     async fn tidy(
         &self,
         received: &ReceivedMessages,
@@ -201,7 +211,7 @@ impl Talks {
                 read = read.max(post);
             }
         }
-        // What the user saw as a first message is not unread as a post.
+        // The user has seen these posts as first messages, so they must not count as unread.
         if let Some(order) = read {
             joined.topic.mark_read(order, None).await?;
         }
@@ -211,7 +221,8 @@ impl Talks {
         Ok(())
     }
 
-    /// Sends the messages of a talk, unless they went as they are. Returns why it held them back.
+    /// Sends the first messages of a talk if they have changed since the last sending. Returns the reason if it held
+    /// them back.
     async fn send_first_messages(&self, joined: &JoinedTalk) -> Result<Option<Hold>, Failure> {
         let talk = &joined.talk;
         let Some(until) = joined.request_ends_at.filter(|_| talk.person != self.me()) else {
@@ -227,7 +238,7 @@ impl Talks {
         }
         let hold = self.hold_for(talk.person).await?;
         if hold.is_some() {
-            // A deletion has no text, so it still goes.
+            // The texts are held back. The list of deleted messages tells a thief nothing, so it is still sent.
             content.1 = Sealed::new(talk.topic, Vec::new(), gone);
             if content.1 == nothing || last == Some(&content) {
                 return Ok(hold);
@@ -261,7 +272,8 @@ impl Talks {
         let mut routes = Vec::new();
         for carrier in &carriers {
             carrier.topic.look_at();
-            // The other devices of this person are not in the talk yet, and need a seal of their own.
+            // While this device waits, the user's other devices cannot get the messages through the talk. So they get a
+            // second copy, sealed for the user.
             let needs_copy = joined.is_waiting() && carrier.has_several_devices(self.me());
             routes.push((carrier.topic.keys().id, needs_copy));
         }
@@ -301,7 +313,7 @@ impl Talks {
         Ok(events)
     }
 
-    /// All that this person wrote for a talk, and the times of what they deleted.
+    /// Returns all that the user wrote for a talk, as posts or as unsent messages, and the times of the deleted ones.
     async fn own_messages(&self, talk: &Talk) -> Result<(Vec<Message>, Vec<UnixMs>), Failure> {
         let store = self.ports.store.as_ref();
         let mut messages = Vec::new();

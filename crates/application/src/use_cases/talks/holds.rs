@@ -1,7 +1,7 @@
-//! Why the first messages of a talk that has not opened stay on this device.
+//! Decides whether the first messages of a talk must stay on this device.
 //!
-//! They are sealed to an identity, which a lost device has too. Must never let them go while this device knows
-//! a sign that such a device may still read a shared topic.
+//! First messages are sealed for a person's identity, and a lost device of either person has the key to open them. Must
+//! never let them go while this device knows any sign that such a device may still read a shared topic.
 
 use kukuri_domain::AuthorId;
 
@@ -13,7 +13,7 @@ use crate::{
 };
 
 impl Talks {
-    /// The reason for which no message may be sealed for a person now.
+    /// Returns the reason why no message may be sealed for a person now, if there is one.
     pub(super) async fn hold_for(&self, person: AuthorId) -> Result<Option<Hold>, Failure> {
         let mut shared = Vec::new();
         for topic in self.engine.all_topics().await {
@@ -44,7 +44,7 @@ impl Talks {
     }
 }
 
-/// Whether this device or the person was removed from a topic. Who has left is not out.
+/// Whether this device or the person was removed from a topic. Somebody who left by themselves does not count.
 fn is_either_out(roster: &Roster, person: AuthorId) -> bool {
     let view = members::members(roster);
     let is_member = view.members.iter().any(|one| one.author.pubkey == person);
@@ -52,7 +52,8 @@ fn is_either_out(roster: &Roster, person: AuthorId) -> bool {
     roster.standing == Standing::Out || !(is_member || has_left)
 }
 
-/// Whether this device or one of the person has come back after a loss, and is not accepted yet.
+/// Whether this device, or a device of the person, has come back after a loss and is not accepted in the topic yet. The
+/// lost device may then still be a member.
 fn warns_of_loss(roster: &Roster, person: AuthorId) -> bool {
     roster.is_unanswered || roster.key_request.is_some() || roster.unknown_to.contains(&person)
 }

@@ -1,6 +1,7 @@
-//! Sends requests: to talk, and to join a private topic.
+//! Sends requests: to begin a talk, or to join another private topic.
 //!
-//! Must never send two people the same ticket, or one that works twice: a request cannot be taken back.
+//! A request is a ticket that is sealed for one person, and posted in the topics that `carriers` chooses. Must never
+//! send two people the same ticket, or one that works twice: a request cannot be taken back.
 
 use std::collections::BTreeSet;
 
@@ -101,7 +102,7 @@ impl Talks {
         Ok(through.iter().any(|one| one.connected.contains(&person)))
     }
 
-    /// The talk with `person`, or else the topics that both share.
+    /// Chooses the carriers of an invite to `topic`: the open talk with `person`, or else the topics that both share.
     pub(super) async fn route_of_invite(
         &self,
         person: AuthorId,
@@ -129,8 +130,8 @@ impl Talks {
         self.send_ticket(person, topic, through, None).await
     }
 
-    /// Makes a ticket for one person, and sends it through each carrier. Without one the request waits for a
-    /// safe topic. Fails only if it sent nothing. `renewed` is the request that it repeats.
+    /// Makes a ticket for one person, and sends it through each carrier. If `through` is empty, it only stores the
+    /// request as waiting for a safe topic. Fails only if it sent nothing. `renewed` is the request that it repeats.
     pub(super) async fn send_ticket(
         &self,
         person: AuthorId,
@@ -143,7 +144,7 @@ impl Talks {
         let waiting = SentRequest::waiting(topic.keys().id, person, network.local_peer(), first_at);
         let Some((first, others)) = through.split_first() else {
             self.local().store_sent(&waiting).await?;
-            // This wakes `resending`.
+            // This event wakes the task of `resending`, which sends the request once a topic is safe.
             topic.announce(TopicEvent::TopicJoined);
             return Ok(());
         };
@@ -186,8 +187,8 @@ impl Talks {
         Ok(())
     }
 
-    /// The other members of a topic. In a public topic, these are the recent or connected authors who are
-    /// not muted, and in its circle if it has a founder.
+    /// The other members of a topic. A public topic has no list of members, so there these are the recent or connected
+    /// authors who are not muted. In a community they must be approved too.
     async fn people_of(&self, from: &Carrier) -> Result<Vec<AuthorId>, Failure> {
         let store = &self.ports.store;
         let mut people = match from.members.clone() {
@@ -209,7 +210,8 @@ impl Talks {
     }
 }
 
-/// Gives the paired devices their places, so that the tickets name them and they can let others in.
+/// Adds the user's paired devices to the private topics now. The ticket then names them too, so any of them can let the
+/// invited person in.
 async fn share_places(devices: &Devices) {
     // The request works without them, and the device sync tries again.
     if let Err(failure) = Box::pin(devices.share_places()).await {

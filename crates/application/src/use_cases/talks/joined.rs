@@ -1,6 +1,6 @@
-//! Where a joined talk stands, and what a request of the other person means for it.
+//! The phase of a joined talk, and what a request of the other person means for it.
 //!
-//! Decides from the talk's log, so that all devices of a person agree. Must never write anything.
+//! Decides from the talk's membership log, so that all devices of a person agree. Must never write anything.
 
 use kukuri_domain::{
     AuthorId, EventId, PeerId, TopicId, UnixMs,
@@ -20,11 +20,15 @@ use crate::{
     views::Standing,
 };
 
-/// Where a talk stands, from the least to the most useful.
+/// The phase of a talk. Of several talks with one person, the one with the greatest phase is the current one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Phase {
-    /// Either person has left it, somebody else has used its ticket, this device was not let in or has had no
-    /// request for 90 days, or the other person has lost every device that is in. The last ends when a device that they have restored comes in.
+    /// The talk cannot be used any more, for one of these reasons:
+    ///
+    /// - Either person has left it, or a third person has used its ticket.
+    /// - This device was refused, or has waited for 90 days since the last request.
+    /// - The other person has lost each of their devices in it. The talk is live again if they restore one, and that
+    ///   comes in.
     Over,
     /// This person founded it, and the other has not joined.
     Unanswered,
@@ -37,13 +41,14 @@ pub(super) enum Phase {
 /// What a request to talk means, given the joined talks with its sender.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Reaction {
-    /// It is settled, and needs no answer.
+    /// The request is outdated, or the user's own talk takes precedence. It is marked as answered.
     Dismiss,
-    /// It may be older than the live talk. It counts again when that is over.
+    /// The request is from the second in which the person joined the live talk, so it may be the older of the two. It
+    /// stays unanswered, and counts again when that talk is over.
     Ignore,
     /// It brings a new ticket for a talk that the user accepted and was not let into.
     Rejoin,
-    /// Both have asked, and the talk of the other person stays.
+    /// Both have asked, and the other person's talk takes precedence. This node joins it and leaves its own.
     Yield,
     /// Only the user can accept it.
     Offer,
@@ -54,7 +59,8 @@ pub(crate) struct JoinedTalk {
     pub(crate) talk: Talk,
     pub(super) topic: TopicHandle,
     pub(super) phase: Phase,
-    /// When its first messages end, while its request is open and the talk is not.
+    /// The end of the request, at which the first messages end too. `None` once the talk has opened or is over, and
+    /// when the user's own request has ended.
     pub(super) request_ends_at: Option<UnixMs>,
     group: GroupId,
     roster: Roster,
@@ -63,7 +69,8 @@ pub(crate) struct JoinedTalk {
 /// What `request` means for the `joined` talks with its sender, of which the first is the current one.
 pub(super) fn reaction(joined: &[JoinedTalk], request: &ReceivedRequest, me: AuthorId) -> Reaction {
     if let Some(same) = joined.iter().find(|one| one.talk.topic == request.topic()) {
-        // A device that still waits needs the new ticket too: only a member could tell it that its own has ended.
+        // This device has accepted an earlier request for the same talk, and still waits. It takes the new ticket,
+        // because its own may have ended, and only a member could tell it so.
         let mut others = joined
             .iter()
             .filter(|one| one.talk.topic != request.topic());
@@ -89,7 +96,8 @@ pub(super) fn reaction(joined: &[JoinedTalk], request: &ReceivedRequest, me: Aut
     }
 }
 
-/// When a ticket ends, or else would have ended had it been renewed at each end.
+/// Returns the end of a ticket. If that has passed, returns the end that the ticket would have now, had it been renewed
+/// each time.
 fn next_end(end: UnixMs, now: UnixMs) -> UnixMs {
     let renewals = now
         .0
@@ -98,7 +106,8 @@ fn next_end(end: UnixMs, now: UnixMs) -> UnixMs {
     UnixMs(end.0 + renewals * INVITATION_MS)
 }
 
-/// Whether the other person is in, and has removed each of their devices there in another topic.
+/// Whether the other person is a member, but each of their devices in the talk is one that they have removed from
+/// another topic.
 fn has_only_lost_devices(talk: &Talk, roster: &Roster) -> bool {
     let mut places = roster.state.places_of(talk.person).peekable();
     places.peek().is_some() && places.all(|place| talk.lost.contains(&place.endpoint))
@@ -183,7 +192,8 @@ impl JoinedTalk {
         Some((self.group, key))
     }
 
-    /// Orders talks by their founding, alike on all devices. One without a log counts as the newest.
+    /// A key that orders talks by the time of their founding, in the same way on all devices. A talk whose log this
+    /// device does not have yet counts as the newest.
     pub(super) fn age_rank(&self) -> (UnixMs, TopicId) {
         let founded_at = self.roster.written_at.get(&EventId(self.group.0));
         let founded_at = founded_at.copied().unwrap_or(UnixMs(u64::MAX));
@@ -195,7 +205,8 @@ impl JoinedTalk {
         let is_founder = self.joins().any(|(_, join)| join.claim.endpoint == me);
         let is_recent = |at: UnixMs| at.is_within(DAY_MS, self.roster.at);
         let was_asked = match self.talk.asked_at {
-            // The founder may have stopped between the invite and the request.
+            // This device founded the talk, but has recorded no request. It may have stopped after it made the invite,
+            // so a recent invite does not prove that a request was sent.
             None if is_founder => false,
             asked_at => {
                 asked_at.is_some_and(is_recent)
@@ -221,7 +232,7 @@ impl JoinedTalk {
             Act::Invite { key, .. } => Some((at, *key)),
             _ => None,
         });
-        // Of those of one second this takes the last in the log.
+        // Times are whole seconds. Among equal ones, `max_by_key` takes the last in the log.
         invites.max_by_key(|(written_at, _)| (!written_at.is_ahead_of(*at), *written_at))
     }
 

@@ -1,6 +1,8 @@
-//! Talks after the loss of a device: this person's, which are begun anew, and the other's, which are over.
+//! Deals with talks after a device was lost or stolen. `recovery` does that for the other private topics.
 //!
-//! Must never send a new request through a topic in which a thief may still read: he could open it.
+//! If the other person has lost their devices, the talk is over. If a thief has the user's keys of a talk, and they
+//! cannot be replaced, the node founds a new talk. Must never send its request through a topic that the thief may still
+//! read: he could open it.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +15,8 @@ use crate::{
 };
 
 impl Talks {
-    /// Records in each talk the devices that the other person has removed elsewhere. The entry outlasts that topic.
+    /// Records in each talk those devices of the other person that they have removed from another topic, but not from
+    /// the talk. It is stored with the talk, so that it is still known after the user has left that topic.
     pub(super) async fn record_lost_devices(&self) -> Result<(), Failure> {
         let talks = all_talks(self.ports.store.as_ref()).await?;
         if talks.iter().all(|talk| talk.person == self.me()) {
@@ -31,8 +34,8 @@ impl Talks {
         Ok(())
     }
 
-    /// Begins those talks anew whose keys a thief has, and that no new key can save. Returns whether one of them
-    /// still waits for a safe way to the other person.
+    /// Replaces each talk whose keys a thief has, unless a new member key can save it. Returns whether one of them
+    /// still waits for a safe topic to carry its request.
     pub(super) async fn restart_stolen_talks(&self, thefts: &Thefts) -> Result<bool, Failure> {
         if !thefts.is_reported_here || thefts.with_keys.is_empty() {
             return Ok(false);
@@ -48,14 +51,15 @@ impl Talks {
                 .iter()
                 .any(|it| it.topic.topic.keys().id == line.topic_id);
             let joined = self.joined_with(with).await?;
-            // A talk that is over stays so, and nobody is asked again who has not come.
+            // Replace only a live talk. One that is over stays so, and a person who never joined is not asked again.
             let is_wanted = joined.first().is_some_and(|current| {
                 current.talk.topic == line.topic_id && current.phase == Phase::Live
             });
             if with == self.me() || is_replaceable || !is_wanted {
                 continue;
             }
-            // The stolen talk keeps its line until the request can leave.
+            // Keep the stolen talk, and with it its warning in the checklist, until the new request can be sent. Keys
+            // that are made while the clock is behind the theft would count as stolen too.
             if let Some(Route::Through(through)) = self.carriers().await?.private_route_to(with)
                 && !thefts.is_clock_behind
             {

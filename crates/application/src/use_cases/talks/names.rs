@@ -1,7 +1,7 @@
-//! Keeps the names that begin with `@` for talks.
+//! Reserves the names that begin with `@` for talks.
 //!
-//! Earlier releases let an invite choose such a name, also `@me`. Must never rename a topic that the user has
-//! named or founded: their scripts may use that name.
+//! Earlier releases let an invite give such a name to any topic, even `@me`, so another person's topic could pass for a
+//! talk or the notes. Must never rename a topic that the user has named or founded: their scripts may use that name.
 
 use super::Talks;
 use crate::{
@@ -15,7 +15,7 @@ use crate::{
 };
 
 impl Talks {
-    /// Renames each private topic that is no talk, and to which its founder, another person, has given such a name.
+    /// Renames each private topic that is no talk, but has such a name because another person founded it so.
     pub(super) async fn free_talk_names(&self) -> Result<(), Failure> {
         let talks = all_talks(self.ports.store.as_ref()).await?;
         let book = self.ports.book.as_ref();

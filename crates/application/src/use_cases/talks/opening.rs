@@ -1,11 +1,15 @@
-//! Opens a talk without a meeting, by two sealed events in a shared private topic (ADR 0044).
+//! Opens a talk although the two are never online together, by two sealed events in a shared private topic (ADR 0044).
 //!
-//! 1. The person who has accepted sends the `Join` with which their device waits.
-//! 2. The device that has asked admits it, and answers with the log.
-//! 3. The other device checks that log against its ticket. The talk's mailbox brings the secret and the posts.
+//! Usually a device is let in when it meets a member. Here the same exchange goes through the shared topic, and so
+//! through its mailbox. `mailbox::opening` decides when to take a step.
 //!
-//! Must never send or take such an event while first messages are held back, nor admit a device that has no place
-//! in the shared topic: a thief has the identity, too.
+//! 1. The person who has accepted sends the `Join` statement with which their device waits.
+//! 2. The device that has asked admits it, and answers with the talk's membership log.
+//! 3. The waiting device checks that log against its ticket. The talk's own mailbox then brings the secret and the
+//!    posts.
+//!
+//! Must never send or take such an event while first messages are held back, nor admit a device that is no member of
+//! the shared topic: a thief has the person's identity too.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -34,7 +38,7 @@ use crate::{
     views::Standing,
 };
 
-/// Expendable: without it a `Join` goes once more.
+/// The last `Join` that was sent for each talk. Expendable: without it the `Join` is sent once more.
 const SENT: RecordKey<BTreeMap<TopicId, SentJoin>> = record_key("talks/sent-joins").expendable();
 
 /// The age at which a `Join` is sent again, in milliseconds. The other person then has three weeks to find it.
@@ -48,7 +52,7 @@ struct SentJoin {
 }
 
 impl Talks {
-    /// The running talks in which this device waits, or has an event to deal with.
+    /// Lists the running talks in which this device waits to be let in, or has received an event of step 1 or 2.
     pub(crate) async fn list_opening(&self) -> Result<Vec<Talk>, Failure> {
         let received = self.local().list_openings().await?;
         let mut talks = all_talks(self.ports.store.as_ref()).await?;
@@ -97,7 +101,7 @@ impl Talks {
         }
     }
 
-    /// Step 1, unless the `Join` is on its way.
+    /// Takes step 1, unless the same `Join` was sent recently. Returns whether it sent one.
     async fn send_join(
         &self,
         talk: &Talk,
@@ -134,7 +138,7 @@ impl Talks {
         Ok(true)
     }
 
-    /// Step 2 or 3. Returns whether the event was accepted.
+    /// Takes step 2 if the event has a `Join`, or else step 3. Returns whether the event was accepted.
     async fn take_opening(
         &self,
         talk: &Talk,
@@ -157,7 +161,8 @@ impl Talks {
         Ok(true)
     }
 
-    /// Whether a `Join` is that of a device of the person in the shared topic, and the answer will fit a parcel.
+    /// Whether a `Join` comes from a device that the other person has in the shared topic, and the answer will be small
+    /// enough for a mailbox.
     async fn may_admit(
         &self,
         talk: &Talk,

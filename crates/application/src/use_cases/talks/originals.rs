@@ -1,7 +1,10 @@
-//! When two talks or notes merge, the user's posts are copied, and the originals stay in a topic that was left.
+//! Deletes the original of a post when the user has deleted its copy.
 //!
-//! Whoever deletes a copy means the original too, and cannot reach it. Must never delete a post that differs from
-//! the copy in its author, millisecond, text or files.
+//! When two talks or two sets of notes merge, the user's posts are copied, and the originals stay in the topic that was
+//! left. A user who deletes the copy wants the text gone, but cannot reach the original. So `erasing` passes the posts
+//! that it has erased to this file.
+//!
+//! Must never delete a post that differs from the copy in its author, millisecond, text or files.
 
 use kukuri_domain::{
     SignedEvent,
@@ -17,7 +20,7 @@ use crate::{
 };
 
 impl Talks {
-    /// Deletes the originals of those of these deleted posts that are copies.
+    /// Looks for an original of each of these deleted posts in the talks that were left, and deletes it.
     pub(crate) async fn delete_originals(
         &self,
         mut posts: Vec<SignedEvent>,
@@ -64,7 +67,8 @@ impl Talks {
         let mut parts = store.small_copies(topic, &post.event).await?;
         parts.extend(edits.into_iter().map(|edit| edit.event));
         parts.push(post.event);
-        // As early as it may be: no member compares the set of this topic.
+        // A deletion must not be older than what it deletes, so it gets the time of the newest part. No member receives
+        // it, because the topic was left.
         let at = parts
             .iter()
             .fold(found.at(), |at, part| at.max(part.order().at()));

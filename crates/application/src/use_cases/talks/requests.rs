@@ -1,6 +1,6 @@
-//! Talks between two people, and the requests that others sent through shared topics.
+//! What front ends ask of talks: to open one, to accept or decline a request, to invite, and to list the requests.
 //!
-//! Owns the views of the requests. Must never show a request from a muted author, or one that a no hides.
+//! Must never list a request from a muted author, or one that is hidden because the user declined another.
 
 mod first_messages;
 
@@ -54,6 +54,7 @@ impl Running {
         Ok(())
     }
 
+    /// Founds a private topic, and invites the members of the topic `from`, except those in `without`.
     pub(crate) async fn create_from(
         &self,
         name: TopicName,
@@ -103,6 +104,7 @@ impl Running {
 }
 
 impl Stored {
+    /// Lists the requests from this profile that have not arrived yet.
     pub(crate) async fn list_sent_requests(&self) -> Result<Vec<SentRequestView>, Failure> {
         let store = self.store.as_ref();
         let mut views = Vec::new();
@@ -112,7 +114,7 @@ impl Stored {
             let Some(topic) = joined.iter().find(|topic| topic.id == sent.topic) else {
                 continue;
             };
-            // The node may have stopped before it saw the receipt.
+            // An entry may remain although the request has arrived, if the node stopped before it reviewed the receipt.
             if !sent.has_receipt(store).await? {
                 views.push(SentRequestView {
                     to: self.get_profile(sent.to).await?.author,
@@ -129,6 +131,7 @@ impl Stored {
         Ok(views)
     }
 
+    /// Lists the requests that wait for the user's answer, those of known people first.
     pub(crate) async fn list_requests(&self) -> Result<Vec<RequestView>, Failure> {
         let now = self.now();
         let muted = self.store.muted().await?;
@@ -157,9 +160,11 @@ impl Stored {
                         .get(GroupId(received.group.0), invite)
                         .await?,
                 ),
+                // An earlier release stored this request without the key from which the words are made.
                 None => Some(String::new()),
             };
-            // A thief can ask to begin anew, and must not speak before the words are compared.
+            // A request to replace an existing talk may come from a thief of the other person's device. So its first
+            // messages are not shown before the user has compared the safety words.
             let may_speak = received.is_talk() && anew_words.is_none();
             let shown = if may_speak { &messages[..] } else { &[] };
             let source = self.load_source(through.id, &through.name, Scope::Circle);

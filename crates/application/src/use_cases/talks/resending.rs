@@ -1,7 +1,11 @@
-//! Sends a request again if it ends, is lost, or is dated ahead. A receipt ends that, except for a talk.
+//! Sends a request again when its ticket has ended, its events are lost, or it was sent under a clock that was ahead.
 //!
-//! A ticket lasts two weeks, and people stay away for longer. Must never renew an invite that was withdrawn,
-//! nor move a request from private topics to a public one, where a removed device can open it.
+//! A ticket lasts two weeks, and people stay away for longer. So a background task *reviews* the sent requests, and
+//! renews them for up to 90 days. An invite to a topic is renewed until the person's device confirms it. A request for
+//! a talk is renewed until the talk opens, because the person may have accepted it and still wait to be let in.
+//!
+//! Must never renew an invite that was withdrawn, nor move a request from private topics to a public one, where a
+//! removed device can open it.
 
 use std::{
     collections::{BTreeMap, btree_map::Entry},
@@ -36,11 +40,12 @@ const DEBOUNCE: Duration = Duration::from_secs(2);
 /// The longest time between two reviews while a request waits. Timers stand still while a machine sleeps.
 const REVIEW_EVERY: Duration = Duration::from_secs(60 * 60);
 
-/// The same while a request waits for a safe topic. No event says that a member has heard of a removal.
+/// The time between two reviews while a request waits for a safe topic. A topic becomes safe when its members have
+/// heard of the thief's removal, and no event announces that.
 const SAFE_TOPIC_RETRY: Duration = Duration::from_secs(60);
 
 impl Talks {
-    /// Follows the sent requests, until the future is dropped.
+    /// Reviews the sent requests after each change, until the future is dropped.
     pub(crate) async fn follow_sent(self) {
         let changed = Arc::new(Notify::new());
         self.engine.notify_on(triggers_review, &changed);
@@ -60,7 +65,7 @@ impl Talks {
         }
     }
 
-    /// Returns the time until the next review, if a request still waits.
+    /// Reviews all sent requests. Returns the time until the next review, if a request still waits.
     async fn review_sent(&self) -> Result<Option<Duration>, Failure> {
         self.engine.all_topics().await;
         let mut rosters: BTreeMap<TopicId, Roster> = BTreeMap::new();
@@ -98,6 +103,7 @@ impl Talks {
         Ok(waits.into_iter().min().map(|wait| wait.min(REVIEW_EVERY)))
     }
 
+    /// Forgets a request that is no longer needed, or renews it if that is due and allowed.
     async fn review(
         &self,
         sent: &SentRequest,
@@ -123,7 +129,8 @@ impl Talks {
         if sent.from != here || members::access(roster, self.me(), here) != Access::Admin {
             return self.give_up(sent, now).await;
         }
-        // Another admin may have withdrawn the invite, or removed the person.
+        // Another admin may have withdrawn the invite, or removed the person, while this device was away. So if there
+        // is one, renew only after this device has compared its log with a member's.
         let state = &roster.state;
         let mut others = state.places.iter().filter(|place| place.endpoint != here);
         let is_admin = |member| state.members.get(member).is_some_and(|it| it.is_admin);
@@ -131,7 +138,7 @@ impl Talks {
         if !has_other_admin || roster.has_compared || sent.waits_for_safe_topic() {
             return self.send_again(sent, topic).await;
         }
-        // That admin may be gone for good, so the user is told.
+        // That comparison may never happen, so show the request as undelivered meanwhile.
         if !sent.is_held {
             let held = SentRequest {
                 is_held: true,
@@ -142,8 +149,8 @@ impl Talks {
         Ok(())
     }
 
-    /// Whether this device is in each topic that carried the request, and has it in none. That happens when a
-    /// topic was erased and joined again.
+    /// Whether the events of the request are gone from all its carriers, although this device is still in each. That
+    /// happens when a topic was erased and joined again.
     async fn is_lost(&self, sent: &SentRequest) -> Result<bool, Failure> {
         let store = &self.ports.store;
         for &(through, id) in &sent.events {
@@ -158,8 +165,8 @@ impl Talks {
         Ok(!sent.events.is_empty())
     }
 
-    /// Stores whether the person has confirmed the request, and when they last wrote. Asks their connected devices,
-    /// which send no receipt for what another member gave them.
+    /// Updates a request with whether it has arrived, and with the time of the person's newest first message, from
+    /// which its 90 days count anew. Returns the updated request.
     async fn add_answers(&self, sent: &SentRequest) -> Result<SentRequest, Failure> {
         let store = self.ports.store.as_ref();
         let mut known = sent.clone();
@@ -179,6 +186,8 @@ impl Talks {
         Ok(known)
     }
 
+    /// Asks the person's connected devices whether they have the request. A device sends no receipt by itself for an
+    /// event that it got from a third member.
     async fn ask_for_receipts(&self, sent: &mut SentRequest) -> Result<(), Failure> {
         for &(through, id) in &sent.events {
             let Some(carrier) = self.engine.topic(&through) else {
@@ -197,6 +206,7 @@ impl Talks {
         Ok(())
     }
 
+    /// Sends a request again with a new ticket, or gives it up if no topic may carry it.
     async fn send_again(&self, sent: &SentRequest, topic: &TopicHandle) -> Result<(), Failure> {
         let _one_at_a_time = self.opening.lock().await;
         let talk = find_talk(self.ports.store.as_ref(), sent.topic).await?;
@@ -213,7 +223,8 @@ impl Talks {
         };
         let mut through = match route {
             Route::Through(carriers) => carriers,
-            // It waits on while the two share nothing, as between an old topic and the recreated one.
+            // A waiting request keeps waiting even if the two share no topic now. That is so for a while when their
+            // topic is recreated after a theft.
             _ if sent.waits_for_safe_topic() => return Ok(()),
             Route::Closed => return self.send_ticket(sent.to, topic, &[], Some(sent)).await,
             Route::Exposed(_) | Route::None => Vec::new(),
@@ -222,7 +233,8 @@ impl Talks {
         if through.is_empty() {
             return self.give_up(sent, self.now()).await;
         }
-        // The entry changes first, so that a failure below costs at most one invite a day.
+        // Record the attempt before making it. Each attempt adds an invite to the log, so one that keeps failing must
+        // not be repeated more than once a day.
         let invite = sent.attempt.invite();
         let until = UnixMs(self.now().0 + DAY_MS);
         let tried = SentRequest {
@@ -249,7 +261,7 @@ impl Talks {
     }
 }
 
-/// Whether the person has come, or the invite was used or withdrawn.
+/// Whether the person has joined, or the invite was used or withdrawn.
 fn is_settled(sent: &SentRequest, roster: &Roster) -> bool {
     let invite = sent.attempt.invite();
     let mut statements = roster.log.iter().flat_map(Log::statements);

@@ -1,6 +1,10 @@
-//! Resolves the requests to talk that need no answer from the user.
+//! The background task of talks, which does all that needs no answer from the user.
 //!
-//! Must never accept a request to begin anew, because a thief of the other's device can send one too.
+//! After each change it merges two talks whose people have asked each other, takes a renewed ticket, posts the unsent
+//! messages of a talk that has opened, merges the notes, and replaces stolen talks.
+//!
+//! Must never accept a request to replace an existing talk, because a thief of the other person's device can send one
+//! too.
 
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
@@ -24,13 +28,14 @@ use crate::{
     views::{Standing, TopicEvent},
 };
 
-/// Own posts that are read at once when two talks merge.
+/// The number of own posts that are read at once when two talks merge.
 const MOVED_POSTS_PER_PAGE: u32 = 1_000;
 
-/// How often a stolen talk looks for a safe way to the other person. No event says that a member has heard.
+/// The interval at which a stolen talk looks for a safe topic to carry its new request. A topic becomes safe when its
+/// members have heard of the thief's removal, and no event announces that.
 const STOLEN_TALK_RETRY: Duration = Duration::from_secs(30);
 
-/// The least time between two passes, each of which reads all logs.
+/// The shortest time between two passes. Each pass reads all membership logs.
 const PAUSE: Duration = Duration::from_millis(100);
 
 impl Talks {
@@ -53,8 +58,8 @@ impl Talks {
         }
     }
 
-    /// Makes sure that `@me` means the notes, and that no thief reads them. A node that has just started may not
-    /// have come to that.
+    /// Makes sure that `@me` means the notes, and replaces them if a thief has their keys. The background task does the
+    /// same, but on a node that has just started a note may be written before its first pass.
     pub(crate) async fn secure_notes(&self) -> Result<(), Failure> {
         let _one_at_a_time = self.opening.lock().await;
         Box::pin(self.free_talk_names()).await?;
@@ -62,7 +67,7 @@ impl Talks {
         Box::pin(self.merge_notes(&thefts)).await
     }
 
-    /// Returns whether a stolen talk, or the notes, wait to be begun anew.
+    /// Makes one pass. Returns whether a stolen talk, or the notes, still wait to be replaced.
     async fn resolve_requests(&self) -> Result<bool, Failure> {
         let _one_at_a_time = self.opening.lock().await;
         self.engine.all_topics().await;
@@ -96,7 +101,8 @@ impl Talks {
             Reaction::Dismiss => return Ok(self.local().answer(request, Answer::Accepted).await?),
             Reaction::Ignore | Reaction::Offer => false,
             Reaction::Rejoin => true,
-            // The ticket works once, so only the device that has asked uses it.
+            // The ticket works once, so of the user's devices only the one that has asked uses it. A request that came
+            // by an unexpected topic may be a thief's, and is left to the user.
             Reaction::Yield => {
                 let has_asked = joined.iter().any(|one| one.talk.asked_at.is_some());
                 let carriers = self.carriers().await?;

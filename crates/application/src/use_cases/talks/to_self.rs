@@ -1,7 +1,7 @@
-//! Notes to oneself: a talk whose other person is the user (ADR 0044).
+//! Notes to self: a talk whose other person is the user (ADR 0044).
 //!
-//! Device sync and backups carry it like any talk. Must never lose a note when two devices have each
-//! founded one, and never put a note where a stolen device has keys.
+//! Device sync and backups carry the notes like any talk. Two devices may each found them before they meet, and the two
+//! topics are then merged. Must never lose a note in that, and never put a note where a stolen device has keys.
 
 use std::cmp::Reverse;
 
@@ -22,7 +22,7 @@ use crate::{
     use_cases::recovery::Thefts,
 };
 
-/// The notes in use. The oldest stay, so that a new device replaces nothing.
+/// Picks the notes in use. The oldest topic wins, so that a new device does not replace the existing notes.
 fn current(joined: &[JoinedTalk]) -> Option<&JoinedTalk> {
     let usable = joined.iter().filter(|one| !one.is_over());
     usable.min_by_key(|one| (Reverse(one.phase), one.age_rank()))
@@ -54,8 +54,9 @@ impl Talks {
 
     /// Brings all notes into one topic.
     ///
-    /// The device that founded a younger one leaves it, and device sync makes the others follow. Each
-    /// device then copies what it has of a topic that it has left. The copies of one note have one id.
+    /// The device that founded a younger topic leaves it, and device sync makes the other devices leave too. Each
+    /// device then copies the notes that it has of that topic. All copies of one note have the same id, so it appears
+    /// once.
     pub(super) async fn merge_notes(&self, thefts: &Thefts) -> Result<(), Failure> {
         let me = self.me();
         let mut joined = self.joined_with(me).await?;
@@ -86,7 +87,7 @@ impl Talks {
         Ok(())
     }
 
-    /// Calls the notes `@me` again if they got a number because others had that name.
+    /// Renames the notes to `@me` if they are called `@me-2` or the like, because an older topic had that name.
     async fn drop_number(&self, topic: &TopicHandle) -> Result<(), Failure> {
         let name = notes_name(self.me());
         if !topic.name().as_str().starts_with(&format!("{name}-")) {

@@ -1,4 +1,7 @@
-//! What a talk adds to the view of its topic: the other person, the first messages, the earlier talks, and where it stands.
+//! Adds to the view of a topic what is known about it as a talk.
+//!
+//! `topic_views` calls this. The other person, the first messages and the earlier talks come from the store. The phase
+//! of a talk needs its membership log, so only a running node adds it.
 
 mod earlier;
 mod first_messages;

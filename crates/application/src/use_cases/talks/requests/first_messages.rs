@@ -1,4 +1,7 @@
-//! The requests that write first messages in a talk that has not opened, and mark them as seen.
+//! What front ends ask of a talk that has not opened: to edit or delete an unsent message, and to mark the other
+//! person's first messages as seen.
+//!
+//! A new unsent message is written by `posts::send`, as every message is.
 
 use kukuri_domain::{EventId, TopicRef, UnixMs};
 

@@ -1,7 +1,7 @@
-//! The earlier talks with a person, whose posts the present one shows above its own.
+//! Finds the earlier talks with a person. The current talk shows their posts above its own.
 //!
-//! Follows from what this device has stored, so each device shows those that it has. Must never list a talk whose
-//! posts were copied into another that is shown.
+//! The list follows from what this device has stored, so each device shows the talks that it has. Must never list a
+//! talk whose posts were copied into another that is shown: they would appear twice.
 
 use std::cmp::Reverse;
 
@@ -14,12 +14,12 @@ use crate::{
     use_cases::context::Stored,
 };
 
-/// How many of a talk's newest posts are searched for one that is not deleted.
+/// The number of newest posts that are searched for one that is not deleted.
 const NEWEST_POSTS_MAX: u32 = 32;
 
 impl Stored {
-    /// The talks with the same person that were left and not erased, newest first. Notes to self have none: they
-    /// are copied.
+    /// Lists the talks with the same person that were left and not erased, newest first. The notes to self have none,
+    /// because their posts are always copied.
     pub(crate) async fn list_earlier_talks(
         &self,
         talk: &Talk,
@@ -28,7 +28,8 @@ impl Stored {
         let me = self.profile.author;
         let mut left = Vec::new();
         for other in talks.iter().filter(|other| other.person == talk.person) {
-            // Until they are copied, the posts of `moved_from` show as first messages.
+            // The talk that this one has replaced is shown already: its posts appear as first messages until they are
+            // copied.
             let is_shown = other.topic == talk.topic || talk.moved_from == Some(other.topic);
             if !is_shown && self.book.joined_topic(other.topic).await?.is_none() {
                 let summary = self.store.summary(other.topic, me).await?;
@@ -41,7 +42,8 @@ impl Stored {
         {
             return Ok(Vec::new());
         }
-        // This puts the talk with the copies before the one with the originals.
+        // A copy has the time of its original, so two talks may end at the same time. The one with more posts has the
+        // copies, and must come first.
         left.sort_by_key(|(last_post_at, posts, _)| Reverse((*last_post_at, *posts)));
         let mut shown = vec![talk.topic];
         for (_, _, other) in left {

@@ -1,6 +1,8 @@
-//! The first messages of a talk that has not opened, as views show and count them.
+//! Lists and counts the messages of a talk that are not posts on this device yet: the first messages that came, and the
+//! user's unsent ones.
 //!
-//! Must never show a message whose post is stored, nor say that anybody has one.
+//! Must never show a message whose post is stored, since it would appear twice. Must never say that the other person
+//! has a first message, since those have no receipts.
 
 use kukuri_domain::{AuthorId, TopicId};
 
@@ -26,7 +28,8 @@ impl Stored {
         let store = self.store.as_ref();
         let me = self.profile.author;
         let mut own = Vec::new();
-        // The versions on this device count, and not those in a seal.
+        // The times of the own messages that this device has itself. A sealed copy of one may be older than an edit or
+        // a deletion, so it is skipped below.
         let mut known = Vec::new();
         for message in unsent_in(store, talk).await? {
             known.push(message.at);
@@ -96,7 +99,7 @@ impl Stored {
         Ok(messages)
     }
 
-    /// How many first messages of a talk the user has not seen.
+    /// Counts the first messages of a talk that the user has not seen.
     pub(crate) async fn count_new_first_messages(
         &self,
         received: &[ReceivedMessages],
