@@ -8,10 +8,11 @@
 //!    (`topic`, `entries`).
 //! 2. Each topic has an `actor`, which drives two state machines. The *session* exchanges events with the neighbours,
 //!    and *discovery* finds members. Whatever takes time runs in `tasks`.
-//! 3. A private topic also has a `group`, which drives the *membership*: who is in, and which secret is in use.
+//! 3. A private topic also has a `group`, which drives the *membership*: who is a member, and which secret is in use.
 //!    `private` founds and enters such topics, and `leaving` leaves them.
-//! 4. A public topic whose moderation the user follows has a second actor, for its `circle` topic.
-//! 5. The `audience` passes on to the subscribers what happens in any topic.
+//! 4. If the user follows the moderation of a public topic, a second actor runs its `circle` topic. That topic keeps
+//!    only the events of approved people, so that spam in the ordinary, *plain* topic cannot push them out.
+//! 5. The `audience` passes on what happens in any topic to the local subscribers, such as a screen or a bot.
 //!
 //! Two ports store things. The *store* has the events. The *topic book* has the list of joined topics, the known peers,
 //! the membership logs and small records.
@@ -127,11 +128,12 @@ const SHUTDOWN_PATIENCE: Duration = Duration::from_secs(2);
 /// How long the node may take, when it stops, to store when members were last seen.
 const SAVE_PATIENCE: Duration = Duration::from_millis(500);
 
-/// Topics that a starting node joins in one batch. Each waits for the disk a few times, and any other join waits for
-/// the whole batch.
+/// The number of topics that a starting node joins in one batch. Each waits for the disk a few times, and any other
+/// join waits for the whole batch.
 const RESUMED_AT_ONCE: usize = 16;
 
-/// The number of a topic's newest events that are read again when it is joined.
+/// The number of a topic's newest events that are read when it is joined, to find the time of the user's last event and
+/// any invites that were stored but not processed.
 const NEWEST: u32 = 200;
 
 /// The adapters that the engine works with. The program chooses them when it starts a node.
@@ -145,9 +147,9 @@ pub struct Ports {
     pub network: Arc<dyn TopicNetwork>,
     /// The ways to find members, such as the DHT and mDNS.
     pub sources: Vec<Arc<dyn PeerSource>>,
-    /// The user's key, which signs messages.
+    /// The user's account key, which signs their messages on all their devices.
     pub identity: Arc<dyn Identity>,
-    /// This device's key, which signs the statements that begin an epoch of a private topic.
+    /// This device's own key. It signs the statement with which a private topic changes to a new secret (an *epoch*).
     pub device: Arc<dyn Identity>,
     /// The wall clock and the monotonic clock.
     pub clock: Arc<dyn Clock>,
@@ -162,7 +164,8 @@ pub struct Settings {
     pub seed: Option<u64>,
     /// After how many days a private topic gets a new secret by itself; 0 for never.
     pub rotate_days: u64,
-    /// The least limit of a public topic ([`Limits`]). Only tests lower it.
+    /// The lower bound, in bytes, of the limit on what a public topic accepts from other people ([`Limits`]). Only
+    /// tests lower it.
     pub limit_bytes_least: u64,
 }
 
@@ -183,7 +186,7 @@ pub enum JoinError {
     /// The topic book could not be read or written.
     #[error(transparent)]
     Store(#[from] StoreError),
-    /// The network does not take the topic.
+    /// The network could not join the topic.
     #[error(transparent)]
     Network(#[from] NetworkError),
     /// The engine was shut down.
@@ -201,25 +204,31 @@ struct Inner {
     ports: Ports,
     settings: Settings,
     topics: Mutex<HashMap<TopicId, Joined>>,
-    /// The memberships of private topics that the user has left. Each runs until a member has heard of the leave.
+    /// The memberships of private topics that the user has left. Each keeps running, without its topic, until it has
+    /// told another member that the user left.
     farewells: Mutex<HashMap<TopicId, Hidden>>,
     audience: Arc<Audience>,
+    /// Who is online and typing in the private topics.
     presence: Arc<PresenceBoard>,
     /// Set once the muted authors and the names have been loaded from the store into `audience`.
     has_audience: OnceCell<()>,
     /// Set when no two private topics in the book share a name.
     has_distinct_names: AtomicBool,
+    /// Spreads the searches for members of all topics over time.
     schedule: Arc<Mutex<Schedule>>,
+    /// The key-value entries that stay on this device.
     local: Arc<LocalEntries>,
     attempts: Arc<AttemptMeter>,
+    /// The disk space that must stay free. It is unset if the node has no such limit.
     reserve: OnceLock<DiskReserve>,
-    /// Only one join, leave or mute at a time, so that a topic is never joined twice.
+    /// Held during each join, leave, rename or mute, so that they run one at a time and a topic is never joined twice.
     changing: tokio::sync::Mutex<()>,
     /// Held for writing while a starting node joins its recorded topics. `all_topics` waits for it.
     coming: tokio::sync::RwLock<()>,
     cancel: CancellationToken,
 }
 
+/// A running topic: its handle, its task, and the token that stops the task.
 struct Joined {
     handle: TopicHandle,
     cancel: CancellationToken,
@@ -229,7 +238,7 @@ struct Joined {
 /// Why a public topic is joined.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Coming {
-    /// Somebody wants to see it now.
+    /// A user or a program has just asked to join it.
     Asked,
     /// The node started, and the topic is recorded as joined.
     Back,
@@ -271,18 +280,19 @@ impl Engine {
         }
     }
 
-    /// Sets how much disk space must stay free. Below that, public topics that are joined after this call store no
-    /// events of other people.
+    /// Sets how much disk space must stay free. With less free space, the public topics that are joined after this call
+    /// store no events of other people.
     pub(crate) fn keep_reserve(&self, reserve: DiskReserve) {
         self.inner.reserve.get_or_init(|| reserve);
     }
 
-    /// The disk's reserve, if the node has one.
+    /// The disk space that must stay free, if the node has such a limit.
     pub(crate) fn reserve(&self) -> Option<&DiskReserve> {
         self.inner.reserve.get()
     }
 
-    /// The present time, as far as the clock of a member or a relay has confirmed it.
+    /// The present time, as far as the clock of a member or a relay has confirmed it. Expired messages are erased only
+    /// by this time, so that a wrong local clock cannot destroy them.
     pub(crate) fn second_clock(&self) -> &second_clock::SecondClock {
         &self.inner.audience.second_clock
     }
@@ -292,8 +302,9 @@ impl Engine {
         self.inner.attempts.clone()
     }
 
-    /// Joins a public topic for somebody who looks at it now, and begins to look for its members.
-    /// Joining again returns the same topic.
+    /// Joins a public topic and begins to search for its members. Joining again returns the same topic.
+    ///
+    /// The topic counts as in use, so it searches more often for a while.
     ///
     /// # Errors
     /// [`JoinError`]; then nothing was joined.
@@ -304,7 +315,8 @@ impl Engine {
 
     /// Joins every topic that the topic book lists as joined, a few at a time. A node calls this when it starts.
     ///
-    /// The topics take turns to search for members. A topic searches often only while somebody looks at it.
+    /// The topics take turns to search for members. A topic searches often only while it is in use, for example on a
+    /// screen.
     ///
     /// # Errors
     /// The first [`JoinError`]; the other topics are joined all the same.
@@ -327,8 +339,8 @@ impl Engine {
                     }
                 }
             }
-            // The joined topics were taken out of `groups` above. The rest are stored but not joined, and their members
-            // may still have to hear that the user has left.
+            // The joined topics were taken out of `groups` above. The remaining private topics are stored but not
+            // joined, and their members may still have to be told that the user has left.
             for id in groups.into_keys() {
                 let _one_at_a_time = self.inner.changing.lock().await;
                 if let Err(error) = self.resume_farewell(id).await {
@@ -400,15 +412,18 @@ impl Engine {
         if coming == Coming::Asked {
             ports.book.join(JoinedTopic::of(&keys, joined_at)).await?;
         }
+        // The two `None`s say that this is neither a private topic nor a circle topic.
         let begun = self.begin(ports.clone(), keys, link, is_looked_at, None, None);
-        // On the heap, since the caller's stack may be small.
+        // Box the large future, because the caller's stack may be small.
         let handle = Box::pin(begun).await?;
         self.begin_circle(&handle, is_looked_at).await?;
         Ok(handle)
     }
 
-    /// Starts the actor of a topic that the caller has joined on the network. The caller passes a `group` for a private
-    /// topic, and a `keeper` for a circle topic.
+    /// Starts the actor of a topic that the caller has joined on the network.
+    ///
+    /// The caller passes a `group` for a private topic, and a `keeper` for a circle topic. `is_looked_at` says that the
+    /// topic is in use now, so that it searches for members more often.
     async fn begin(
         &self,
         ports: Ports,
@@ -424,8 +439,8 @@ impl Engine {
         let cancel = self.inner.cancel.child_token();
         let newest = ports.store.newest(keys.id, NEWEST, None).await?;
         let last_own_at = latest_own_post(&ports, &newest);
-        // Loading once is enough. No other process writes to the store while a node runs, so every later change passes
-        // through the audience.
+        // Load the muted authors and people's names when the first topic starts. Once is enough: no other process
+        // writes to the store while a node runs, so every later change passes through the audience.
         let load = async || {
             let names = ports.store.names(NAMES_MAX).await?;
             let audience = &self.inner.audience;
@@ -436,7 +451,10 @@ impl Engine {
             Ok::<_, StoreError>(())
         };
         self.inner.has_audience.get_or_try_init(load).await?;
+        // The horizon is the time before which this device has dropped the topic's events to stay within its quota.
         let horizon = ports.store.horizon(keys.id).await?;
+        // Anybody can write in a public topic, so the store limits what it accepts there. A topic is *full* when its
+        // key-value entries and profiles have reached that limit. A circle topic or a private topic is never full.
         let limits = Limits {
             least_bytes: self.inner.settings.limit_bytes_least,
             can_be_full: keeper.is_none(),
@@ -448,7 +466,8 @@ impl Engine {
         };
         let mut discovery = self.inner.settings.discovery.clone();
         if group.is_some() {
-            // A private topic finds members in its own log, which works as this source. So it is always on.
+            // In a private topic, the source `Known` names the devices in the membership log. The topic depends on it,
+            // so it is on whatever the settings say.
             discovery.sources.insert(SourceKind::Known);
         }
         let (actor, handle) = Actor::new(
@@ -473,6 +492,7 @@ impl Engine {
         );
         let group = group.map(|group| (group, self.inner.presence.clone()));
         let shared = Arc::new(handle.clone());
+        // If this is a circle topic, link its plain topic to it.
         if handle.keeper().is_some() {
             handle
                 .plain_topic()
@@ -493,19 +513,22 @@ impl Engine {
             // A circle topic is not shown as a topic of its own, so the steps below are left to its plain topic.
             return Ok(handle);
         }
+        // A private topic that the book does not list yet sends this event later, when its first change is stored.
         if is_recorded {
             self.inner.audience.notify(&keys, &TopicEvent::TopicJoined);
         }
         self.take_invites(&handle, &newest).await?;
+        // A private topic publishes the user's profile later, once this device is a member (`introduce_when_in`).
         if handle.group().is_none() {
             introduce(&handle).await?;
         }
         Ok(handle)
     }
 
-    /// Records the invites and the requests for new member keys among a topic's newest events, if that is still to do.
+    /// Processes the invites and the requests for new member keys among a topic's newest events, unless that was done.
     ///
-    /// Such an event is stored first, and its local entry afterwards. The last process may have ended in between.
+    /// When such an event arrives, it is stored first, and then recorded in a local entry, from which the user sees it.
+    /// The previous process may have ended between the two steps.
     async fn take_invites(
         &self,
         topic: &TopicHandle,
@@ -539,7 +562,7 @@ impl Engine {
         Ok(())
     }
 
-    /// Tells the listeners to read the requests for new member keys again.
+    /// Tells the subscribers to read again which members have asked the admins to confirm a new member key.
     pub(crate) fn key_requests_changed(&self) {
         self.inner.audience.key_requests_changed();
     }
@@ -549,16 +572,16 @@ impl Engine {
         &self.inner.presence
     }
 
-    /// The entries that only this profile has.
+    /// The key-value entries that stay on this device, and are never sent to a peer.
     pub(crate) fn local(&self) -> &LocalEntries {
         &self.inner.local
     }
 
-    /// Stores the user's profile, such as their name, and publishes it in every joined topic. A topic that is joined
-    /// later gets it then.
+    /// Stores the user's profile, such as their name, and publishes it in every joined topic. It is also published in
+    /// each topic that is joined later.
     ///
     /// # Errors
-    /// [`PostError`]; the topics that did not get it get it when they are next joined.
+    /// [`PostError`]. A topic in which the profile was not published gets it when that topic is next joined.
     pub async fn set_profile(&self, profile: Profile) -> Result<(), PostError> {
         let _one_at_a_time = self.inner.changing.lock().await;
         let ports = &self.inner.ports;
@@ -572,14 +595,14 @@ impl Engine {
         Ok(())
     }
 
-    /// The handle of a joined topic, or of its circle topic.
+    /// The handle of the running topic with this id, which may be the id of a circle topic.
     pub fn topic(&self, id: &TopicId) -> Option<TopicHandle> {
         self.lock_topics()
             .get(id)
             .map(|joined| joined.handle.clone())
     }
 
-    /// The handles of all joined topics, by name.
+    /// The handles of all joined topics, sorted by name.
     pub fn topics(&self) -> Vec<TopicHandle> {
         self.topics_with(|_| true)
     }
@@ -597,8 +620,8 @@ impl Engine {
         wanted
     }
 
-    /// Leaves an author out of everything that is shown, from now on and in every topic; its
-    /// events are stored and passed on as before. Returns whether it was not muted before.
+    /// Hides an author from everything that is shown, in every topic. Their events are still stored and passed on.
+    /// Returns `false` if the author was muted already.
     ///
     /// # Errors
     /// [`StoreError`]; then nothing has changed.
@@ -630,24 +653,26 @@ impl Engine {
         self.inner.audience.broadcast(event);
     }
 
-    /// Notifies `wake` of each event that passes `filter`, until `wake` is dropped. A subscriber would
-    /// wake for every post, and get a copy of it.
+    /// Notifies `wake` of each event that passes `filter`, until `wake` is dropped. This is cheaper than `subscribe`,
+    /// whose receiver wakes for every post and gets a copy of it.
     pub fn notify_on(&self, filter: EventFilter, wake: &Arc<Notify>) {
         self.inner.audience.notify_on(filter, wake);
     }
 
-    /// Notifies `wake` whenever a joined private topic has stored statements or keys, until `wake` is
-    /// dropped.
+    /// Notifies `wake` whenever a joined private topic has stored keys or new statements of its membership log, until
+    /// `wake` is dropped.
     pub fn notify_on_log_change(&self, wake: &Arc<Notify>) {
         self.inner.audience.notify_on_log_change(wake);
     }
 
-    /// What has changed in the private topics. It has one reader, the mailboxes.
+    /// The record of which private topics have new events or members. Only the mailbox task reads it, to learn what it
+    /// must upload to the Nostr relays for members who are offline.
     pub(crate) fn changes(&self) -> &changes::ChangeLog {
         &self.inner.audience.changes
     }
 
-    /// Tells every topic that the machine's network, or the reach of a source, has changed.
+    /// Tells every topic that the machine's network has changed, or that a source such as the DHT has become reachable
+    /// or unreachable.
     pub fn network_changed(&self) -> BoxFuture<'_, ()> {
         Box::pin(async move {
             self.changes().add(|changes| changes.has_new_network = true);
@@ -663,8 +688,8 @@ impl Engine {
         })
     }
 
-    /// Finishes what was begun and leaves every topic; the topic book keeps them. Takes at most
-    /// a few seconds.
+    /// Lets every topic finish the posts that it has accepted, and stops it. The topics stay listed as joined in the
+    /// topic book. Takes at most a few seconds.
     pub fn shutdown(&self) -> BoxFuture<'_, ()> {
         Box::pin(async move {
             self.inner.cancel.cancel();
@@ -770,6 +795,7 @@ async fn finish(joined: Joined) {
     end_task(joined.cancel, joined.task).await;
 }
 
+/// Cancels a task and waits for it to end. Aborts it after `SHUTDOWN_PATIENCE`.
 async fn end_task(cancel: CancellationToken, mut task: JoinHandle<()>) {
     cancel.cancel();
     match timeout(SHUTDOWN_PATIENCE, &mut task).await {
@@ -783,7 +809,7 @@ async fn end_task(cancel: CancellationToken, mut task: JoinHandle<()>) {
 }
 
 /// The time of the user's latest event among `newest`, in milliseconds. New events are dated after it, so they keep
-/// their order if the machine's clock goes back. An event that lies too far ahead is skipped ([`next_own_at`]).
+/// their order if the machine's clock goes back. An event that is dated far in the future is skipped ([`next_own_at`]).
 fn latest_own_post(ports: &Ports, newest: &[StoredEvent]) -> u64 {
     let author = ports.identity.author();
     let now = ports.clock.now().unix;

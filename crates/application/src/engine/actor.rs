@@ -6,6 +6,12 @@
 //!
 //! The loop waits only for the next thing to happen, so a slow disk, a hanging source or a silent peer cannot hold it
 //! up. `discovery_tasks` carries out the effects of discovery, and `intake` paces the events that come in.
+//!
+//! The same actor runs every kind of topic:
+//! - A private topic has a `group`, the link to its *membership*. That separate task decides who is a member and which
+//!   secret is in use.
+//! - A moderated public topic has two actors. One runs the *plain topic*, in which anybody can write. The other runs
+//!   the *circle topic*, which keeps only the events of approved people, and has a `keeper` that copies them there.
 
 mod discovery_tasks;
 mod intake;
@@ -57,44 +63,49 @@ use crate::{
     views::{Arrival, LimitsView, Standing, TopicEvent},
 };
 
-/// Commands that may wait: posts of many clients at once; further ones wait in their callers.
+/// Capacity of the channel of commands. It holds the posts of many clients at once, and further callers wait.
 const COMMANDS_CAPACITY: usize = 64;
 
-/// Candidates that may wait: a search waits when the topic is busy.
+/// Capacity of the channel of peers that searches have found. A search waits while the channel is full.
 const FOUND_CAPACITY: usize = 64;
 
-/// Outgoing gossip messages that may wait. Further ones are dropped: their events are stored, and the members get them
-/// in a later sync.
+/// Capacity of the queue of outgoing gossip messages. Further ones are dropped: their events are stored, and the
+/// members get them in a later sync.
 const OUTBOX_CAPACITY: usize = 1_024;
 
-/// Tasks of one topic; beyond that, messages wait in the network's channel.
+/// With this many running tasks, the actor stops reading commands and network events, which then wait in their
+/// channels.
 const TASKS_MAX: usize = 256;
 
-/// Events of the network that one turn of the loop takes. Commands and ended tasks wait for so many.
+/// The most network events that one turn of the loop handles. Commands and finished tasks wait until the turn is over.
 const NETWORK_EVENTS_PER_TURN: usize = 64;
 
 /// The signatures of up to this many events are checked on the async runtime. Waking a blocking thread would take
 /// longer than the check.
 const VERIFY_HERE_EVENTS: usize = 2;
 
-/// Interval of the check for own key-value writes that were made while the clock was ahead.
+/// Interval of the check for the user's key-value writes that are dated in the future because the local clock was
+/// wrong.
 const MEND_EVERY_MS: u64 = 60_000;
 
-/// Interval of the search for own expired values. It reads every key, and a value stays for 30 days anyway.
+/// Interval of the search for the user's expired key-value entries. It is long because the search reads every key, and
+/// an expired value is kept for 30 days anyway.
 const EXPIRED_EVERY_MS: u64 = 10 * 60_000;
 
 /// What the actor of a topic begins with.
 pub(super) struct Setup {
     pub(super) keys: Arc<TopicKeys>,
     pub(super) link: TopicLink,
+    /// The time before which this device has dropped the topic's events to stay within its quota.
     pub(super) horizon: watch::Receiver<UnixMs>,
+    /// Whether the topic's entries and profiles have reached their limit, so that it accepts no more from other people.
     pub(super) is_full: watch::Receiver<bool>,
     /// Spreads the searches of all the node's topics over time.
     pub(super) schedule: Arc<Mutex<Schedule>>,
     /// Whether a user has just asked for the topic. It is `false` when a starting node joins its recorded topics.
     pub(super) is_looked_at: bool,
     pub(super) seed: u64,
-    /// The time of this author's latest post.
+    /// The time of the user's latest event in the topic, in Unix milliseconds.
     pub(super) last_own_at: u64,
     pub(super) local_entries: Arc<LocalEntries>,
     pub(super) attempts: Arc<AttemptMeter>,
@@ -102,7 +113,7 @@ pub(super) struct Setup {
     pub(super) reserve: Option<DiskReserve>,
     /// The link to the membership, in a private topic.
     pub(super) group: Option<GroupLink>,
-    /// The keeper of the approved people's events, in a circle topic.
+    /// In a circle topic, the state of the task that copies the approved people's events into it.
     pub(super) keeper: Option<Arc<Keeper>>,
 }
 
@@ -114,29 +125,35 @@ pub(super) struct Actor {
     discovery_settings: discovery::Settings,
     attempts: Arc<AttemptMeter>,
     seed: u64,
-    /// How often the keys of the topic have changed.
+    /// The number of times that the topic's keys have changed. A result of discovery from an earlier round is ignored.
     round: u64,
     /// Cancelled when the keys change, which ends the tasks of discovery that use the old keys.
     keys_over: CancellationToken,
     reserve: Option<DiskReserve>,
     group: Option<GroupLink>,
     link: TopicLink,
+    /// See `Setup::horizon`.
     horizon: watch::Receiver<UnixMs>,
+    /// See `Setup::is_full`.
     is_full: watch::Receiver<bool>,
     schedule: Arc<Mutex<Schedule>>,
-    /// Notified when somebody looks at the topic.
+    /// Notified when a user or a program uses the topic, which makes discovery search more often for a while.
     attention: Arc<Notify>,
     commands: mpsc::Receiver<Command>,
+    /// The sending end of `found`. Each search gets a clone.
     finders: mpsc::Sender<(SourceKind, Candidate)>,
-    /// Tells the sources whether somebody looks at the topic.
+    /// Tells the sources whether the topic is in use, so that they serve its searches first.
     priority: Priority,
+    /// The peers that the searches have found, each with its source.
     found: mpsc::Receiver<(SourceKind, Candidate)>,
+    /// The queue of gossip messages to send.
     outbox: mpsc::Sender<Outgoing>,
+    /// The receiving end of `outbox`, until `run` hands it to the sending task.
     outgoing: Option<mpsc::Receiver<Outgoing>>,
     listeners: Arc<Listeners>,
-    /// Events sent to subscribers in this turn of the loop.
+    /// The number of events sent to subscribers in this turn of the loop.
     emitted: usize,
-    /// Whether discovery knows that somebody listens.
+    /// Whether discovery was last told that the topic has subscribers.
     is_listened_to: bool,
     audience: Arc<Audience>,
     local_entries: Arc<LocalEntries>,
@@ -149,17 +166,25 @@ pub(super) struct Actor {
     verifier: Arc<Verifier>,
     /// Key-value writes that are stored, and have yet to be reported to the listeners.
     written: Vec<SignedEvent>,
+    /// Whether a task of `show_written` is running.
     is_showing_written: bool,
+    /// The user's latest key-value writes, kept in memory for the members that will fetch them.
     own_writes: OwnWrites,
+    /// The callers that wait for their post to be stored.
     posts: HashMap<PostToken, oneshot::Sender<Result<PostState, PostError>>>,
     next_post: PostToken,
+    /// The error of the commit whose failure the session is handling, so that `finish_post` can return it.
     store_error: Option<StoreError>,
     /// The topic is being left and joined anew on the network.
     is_rejoining: bool,
+    /// The state of the connection, as the subscribers were last told.
     shown_state: ConnectionState,
+    /// The limits that the topic has reached, as the subscribers were last told.
     shown_limits: Option<LimitsView>,
     handle: TopicHandle,
+    /// When `mend_entries` last started a check, on the monotonic clock.
     mended_at_ms: Option<u64>,
+    /// The earliest time for the next search of `delete_expired`, on the monotonic clock.
     next_expiry_ms: u64,
 }
 
@@ -266,6 +291,7 @@ impl Actor {
                 outgoing,
             ));
         }
+        // Give the session its starting state. In a circle topic, that includes who is approved.
         self.tell_horizon();
         self.tell_full();
         self.tell_writers();
@@ -285,7 +311,8 @@ impl Actor {
                 biased;
                 () = cancel.cancelled() => break,
                 Some(command) = self.commands.recv(), if has_room => self.on_command(command),
-                // This arm comes before that of the tasks, so that discovery gets a search's results before its end.
+                // This arm comes before that of the tasks, so that discovery gets the peers that a search has found
+                // before it hears that the search has ended.
                 Some((source, candidate)) = self.found.recv() => {
                     self.tell_discovery(discovery::Input::Found { source, candidate });
                 }
@@ -354,6 +381,7 @@ impl Actor {
                 with_attempts,
                 reply,
             } => {
+                // Only a diagnosis needs the state of the sources and the history of the attempts.
                 let (sources, attempts) = if with_attempts {
                     let lan = self.source(SourceKind::Mdns);
                     let strangers = lan.map_or(0, |lan| lan.strangers(&self.keys));
@@ -393,8 +421,8 @@ impl Actor {
             Command::MemberReached(peer) => {
                 self.tell_discovery(discovery::Input::MemberReached(peer));
                 self.tell_session(session::Input::MemberReached(peer));
-                // While the peer did not know that this device is a member, it may have refused to say whose device it
-                // is. Ask again.
+                // While the peer did not know that this device is a member, it may have refused to say which author it
+                // belongs to. Ask again.
                 if self.discovery.neighbours().contains_key(&peer)
                     && self.audience.author_of(peer).is_none()
                 {
@@ -404,7 +432,7 @@ impl Actor {
             Command::Circle { circle, reply } => {
                 self.tell_session(session::Input::Circle(circle));
                 let commits = std::mem::replace(&mut self.commits, watch::Sender::new(()));
-                // A keeper that was cancelled asks again.
+                // This fails if the keeper was cancelled. It sends the command again when it next runs.
                 let _ = reply.send(commits);
             }
             Command::CircleGrew => self.tell_session(session::Input::CircleGrew),
@@ -412,8 +440,9 @@ impl Actor {
                 self.tell_session(session::Input::Handed { events, arrival });
             }
             Command::Mail { events, reply } => {
-                // The mail that brought these events may also have added members. The loop takes commands before
-                // changes of the writers, so update the writers now, or a new member's events would be refused.
+                // These events come from the topic's mailbox on a Nostr relay, which may also have brought statements
+                // that add members. The loop handles commands before changes of the set of writers, so update that set
+                // now, or a new member's events would be refused.
                 self.tell_writers();
                 let arrival = Arrival::Fetched;
                 self.tell_session(session::Input::Handed { events, arrival });
@@ -464,6 +493,8 @@ impl Actor {
                 payload,
             }),
             PeerEvent::Request(incoming) => {
+                // Every request carries the peer's time. It serves as a second opinion on the local clock, before
+                // anything expired is erased.
                 let peer = incoming.peer;
                 let ahead_ms = incoming.clock_skew_ms;
                 self.audience
@@ -474,11 +505,14 @@ impl Actor {
                     self.tell_session(session::Input::Receipt(peer));
                 }
                 self.mend_entries();
+                // This is `false` while a private topic has no secret that is safe to send with. The user's posts must
+                // then not reach a peer, not even in an answer.
                 let may_talk = self.session.is_allowed_to_talk();
-                // A request that is dropped is answered as "unavailable".
+                // Returning drops the request, and the peer gets the answer "unavailable".
                 if self.session.refuses(&incoming.request) {
                     return;
                 }
+                // Serve the user's latest key-value writes from memory. Every other request is answered by a task.
                 if let SyncRequest::Get(ids) = &incoming.request
                     && may_talk
                     && let Some(events) = self.own_writes.get(self.ports.book.as_ref(), ids)
@@ -513,10 +547,11 @@ impl Actor {
         }
     }
 
-    /// Rewrites the own key-value writes that were made while the clock was ahead, at most once in `MEND_EVERY_MS`.
+    /// Writes again, with the right time, the user's key-value entries that are dated in the future because the local
+    /// clock was wrong. Checks at most once in `MEND_EVERY_MS`.
     ///
-    /// That needs a neighbour's clock to compare with. A peer's request carries its time, but may arrive before the
-    /// peer is a neighbour, so both of these events call this.
+    /// The check needs a neighbour's clock to compare with. A peer's request carries its time, but may arrive before
+    /// the peer is a neighbour, so the actor calls this both for a request and for a new neighbour.
     fn mend_entries(&mut self) {
         let now = self.ports.clock.now();
         let is_due = self
@@ -530,8 +565,9 @@ impl Actor {
         self.spawn_write(async move { handle.mend_entries().await });
     }
 
-    /// Deletes the own values that have expired, at most once in `EXPIRED_EVERY_MS`, and only after a member has
-    /// confirmed the time. It needs no timer, because the members' regular summaries keep waking the actor.
+    /// Deletes the user's expired key-value entries, at most once in `EXPIRED_EVERY_MS`, and only after a member's
+    /// clock has confirmed the time. It needs no timer, because the neighbours regularly send summaries of their
+    /// events, and each one leads here.
     fn delete_expired(&mut self, now: Now) {
         if now.mono_ms < self.next_expiry_ms || self.session.confirmed_time(now).is_none() {
             return;
@@ -553,6 +589,7 @@ impl Actor {
         });
     }
 
+    /// Passes the result of a finished task to the session, to discovery or to the subscribers.
     fn on_done(&mut self, done: Result<Done, tokio::task::JoinError>) {
         match done {
             Ok(Done::Session(input)) => self.tell_session(input),
@@ -568,6 +605,7 @@ impl Actor {
             Ok(Done::Discovery { round, input }) if round == self.round => {
                 self.tell_discovery(input);
             }
+            // The task began before the topic's keys changed, so its result is stale.
             Ok(Done::Discovery { .. }) => {}
             Ok(Done::Stored {
                 commit,
@@ -580,6 +618,7 @@ impl Actor {
                 match outcome {
                     Ok(commits) => {
                         self.keep_own_writes(revision, own_writes);
+                        // Let the mailbox task know that this private topic has new events.
                         if self.group.is_some() {
                             let changes = &self.audience.changes;
                             changes.add(|changes| changes.events.extend([self.keys.id]));
@@ -593,6 +632,8 @@ impl Actor {
                     Err(error) => {
                         self.log_not_stored(&error);
                         let trouble = StoreTrouble::from(&error);
+                        // The session answers the failed posts during the next call, in which `finish_post` takes this
+                        // error.
                         self.store_error = Some(error);
                         self.tell_session(session::Input::CommitFailed { commit, trouble });
                         self.store_error = None;
@@ -602,6 +643,7 @@ impl Actor {
             }
             Ok(Done::BelowReserve { commit, events }) => {
                 self.intake.end_commit(events);
+                // Warn only of the first failure in a row.
                 if self.session.stalled().is_none() {
                     tracing::warn!("the disk is nearly full: events were not stored");
                 }
@@ -632,9 +674,11 @@ impl Actor {
         }
     }
 
-    /// Keeps committed own writes for the members that will fetch them.
+    /// Keeps the user's newly committed key-value writes in memory for a few seconds. In a private topic, the members
+    /// fetch a burst of writes by their ids, and can then be answered without reading the store.
     fn keep_own_writes(&mut self, revision: Option<u64>, mut events: Vec<VerifiedEvent>) {
-        // Nothing can end a write to an entry so soon after its time. A post can be deleted at any moment.
+        // Keep only recent key-value writes, which cannot expire while they are cached. A post is not kept, because it
+        // can be deleted at any moment and must then no longer be served.
         let now = self.ports.clock.now().unix;
         events.retain(|event| {
             event.entry().is_some() && event.order().at().is_within(OWN_WRITES_KEPT_MS, now)
@@ -670,6 +714,7 @@ impl Actor {
 
     // --- what is to be done ----------------------------------------------------------------
 
+    /// Gives the session an input and carries out its effects. Then reports any change of state to the subscribers.
     fn tell_session(&mut self, input: session::Input) {
         let now = self.ports.clock.now();
         for effect in self.session.handle(input, now) {
@@ -685,7 +730,8 @@ impl Actor {
         self.tell_session(session::Input::Full(is_full));
     }
 
-    /// Tells the subscribers when the topic becomes flooded or full, or stops being so.
+    /// Tells the subscribers when the topic reaches or leaves a limit. It is *flooded* when too many events came in the
+    /// last minutes, and *full* when its entries and profiles take too much space.
     fn show_limits(&mut self) {
         let limits = LimitsView::reached(self.session.is_flooded(), self.session.is_full());
         if std::mem::replace(&mut self.shown_limits, limits) == limits {
@@ -699,7 +745,7 @@ impl Actor {
         {
             tracing::warn!(is_flooded, is_full, "the topic is at a limit");
         }
-        // There is no event for limits, because clients of earlier releases fail on an unknown type of event. `State`
+        // There is no event for limits, because a client of an older version fails on an unknown type of event. `State`
         // makes a screen read the topic's view again, and the view has the limits.
         let plain = self.handle.plain_topic();
         let state = self.shown_state;
@@ -712,6 +758,7 @@ impl Actor {
         self.tell_session(session::Input::Horizon(horizon));
     }
 
+    /// Tells the session who may write in a private topic.
     fn tell_writers(&mut self) {
         if let Some(group) = &mut self.group {
             let writers = group.writers.borrow_and_update().clone();
@@ -719,6 +766,7 @@ impl Actor {
         }
     }
 
+    /// Carries out one effect of the session, usually by starting a task. `session::Effect` documents each of them.
     fn do_session(&mut self, effect: session::Effect) {
         use session::Effect;
         let topic = self.keys.id;
@@ -734,6 +782,8 @@ impl Actor {
             } => {
                 let store = self.ports.store.clone();
                 self.intake.begin_commit(events.len());
+                // When the disk is nearly full, only commits with other people's events are refused. The user can still
+                // post.
                 let own = self.ports.identity.author();
                 let is_of_others = events.iter().any(|event| event.author() != own);
                 let reserve = self.reserve.clone().filter(|_| is_of_others);
@@ -833,6 +883,8 @@ impl Actor {
                 self.tasks
                     .spawn(find_partner(self.ports.clone(), topic, neighbours));
             }
+            // These two repair the gossip connections: to a member whose messages do not arrive, and to a neighbour
+            // that does not count this node as its neighbour.
             Effect::Meet(peer) => self.tell_discovery(discovery::Input::Apart(peer)),
             Effect::AskAgain(peer) => self.tell_discovery(discovery::Input::OneSided(peer)),
             Effect::Rejoin => self.rejoin(),
@@ -841,8 +893,8 @@ impl Actor {
                 self.tasks.spawn(load_unsent(store, topic));
             }
             Effect::Emit(event) => {
-                // In a moderated topic, an own post is in both the plain and the circle topic. A receipt in one of them
-                // counts for the listeners of the other too.
+                // In a moderated topic, the user's post is in both the plain and the circle topic. When a peer confirms
+                // that it holds the post in one of them, tell the subscribers of the other too.
                 if matches!(&event, session::Event::PostState { state, .. } if state.held_by > 0)
                     && let Some(other) = self.handle.other_half()
                 {
@@ -856,6 +908,7 @@ impl Actor {
                 self.tasks.spawn(show_profile(store, audience, author));
             }
             Effect::OpenInvitation(event) => {
+                // The user sees no circle topic, so an invite that arrives there is recorded under its plain topic.
                 let plain = self.handle.keeper().map(|_| self.handle.plain_topic().keys);
                 let local = self.local_entries.clone();
                 let keys = plain.unwrap_or(self.keys.clone());
@@ -883,6 +936,8 @@ impl Actor {
                 self.written.extend(written);
                 self.show_written();
             }
+            // A write that was dated in the future has been accepted at last, and may have replaced a value that the
+            // user really wrote later. `uphold_entry` then writes the user's value again.
             Effect::Uphold { key, id, since } => {
                 let handle = self.handle.clone();
                 self.spawn_write(async move { handle.uphold_entry(key, id, since).await });
@@ -893,7 +948,7 @@ impl Actor {
         }
     }
 
-    /// Passes verified profiles to the circle topic while this plain topic is full.
+    /// Passes people's verified profiles (their names and the like) to the circle topic while this plain topic is full.
     ///
     /// The circle topic normally gets events after their commit here. A full topic commits no profiles of other people,
     /// but the circle topic still has room for those of the approved people.
@@ -915,7 +970,8 @@ impl Actor {
     /// Returns the work that follows a commit, whether or not the commit succeeds.
     ///
     /// It marks the commit as ended for those who wait on `commits`. In a moderated topic, the plain topic then hands
-    /// the events to its circle topic, and the circle topic wakes its keeper if a label or a page is among them.
+    /// the events to its circle topic. The circle topic instead wakes its keeper if the events include a moderator's
+    /// label, which may change who is approved, or the founder's page about the topic.
     fn after_commit(
         &self,
         commit: session::CommitToken,
@@ -926,6 +982,7 @@ impl Actor {
         let arrival = self.session.arrival_of(commit);
         let under_way = self.commits.subscribe();
         async move {
+            // `topic` is `None` unless the topic is moderated. Of its two actors, only the circle topic has a keeper.
             drop(under_way);
             let Some((topic, events)) = with_events else {
                 return;
@@ -940,8 +997,9 @@ impl Actor {
         }
     }
 
-    /// Reads the current values of the keys in `written`, for the listeners. Only one such read runs at a time: of two,
-    /// the older could end last and report an outdated value.
+    /// Starts a task that finds which writes in `written` are now the values of their keys, to report those to the
+    /// subscribers. Only one such task runs at a time, because an older one could end last and report an outdated
+    /// value.
     fn show_written(&mut self) {
         if !self.is_showing_written && !self.written.is_empty() {
             self.is_showing_written = true;
@@ -950,7 +1008,8 @@ impl Actor {
         }
     }
 
-    /// Passes statements of the membership log, which arrive like any other event, to the membership.
+    /// Passes statements of the membership log, such as invites and removals, to the membership. They arrive from peers
+    /// like any other event.
     fn hand_to_group(&mut self, from: PeerId, arrival: Arrival, events: Vec<VerifiedEvent>) {
         let Some(group) = &self.group else { return };
         let ids = events.iter().map(VerifiedEvent::id).collect();
@@ -999,7 +1058,7 @@ impl Actor {
         }
     }
 
-    /// Begins the checks and fetches for which there is room.
+    /// Begins as many of the queued signature checks and fetches as the limits of `intake` allow.
     fn advance_intake(&mut self) {
         while let Some(batch) = self.intake.next_check() {
             let verifier = self.verifier.clone();
@@ -1028,12 +1087,14 @@ impl Actor {
         ));
     }
 
+    /// Registers a caller that waits for its post. The session returns the token with the outcome.
     fn await_post(&mut self, reply: oneshot::Sender<Result<PostState, PostError>>) -> PostToken {
         self.next_post += 1;
         self.posts.insert(self.next_post, reply);
         self.next_post
     }
 
+    /// Answers the caller that waits for a post, and turns the session's refusal into a precise error.
     fn finish_post(&mut self, token: PostToken, result: Result<PostState, PostRefused>) {
         let Some(reply) = self.posts.remove(&token) else {
             return;
@@ -1050,16 +1111,18 @@ impl Actor {
                 PostError::Store(self.store_error.take().unwrap_or(StoreError::Closed))
             }
         });
-        // Who posted may have gone; the post is stored all the same.
+        // The caller may have gone. That does not undo the post.
         let _ = reply.send(result);
     }
 
+    /// Queues a message for gossip, or drops it if the queue is full.
     fn hand_out(&mut self, outgoing: Outgoing) {
         if self.outbox.try_send(outgoing).is_err() {
             tracing::warn!("gossip is too slow, a message was not sent");
         }
     }
 
+    /// Runs a write to the database whose result nobody needs. A failure is only logged.
     fn spawn_record(
         &mut self,
         record: impl Future<Output = Result<(), StoreError>> + Send + 'static,
@@ -1084,6 +1147,7 @@ impl Actor {
         }
     }
 
+    /// Sends an event to the subscribers of this topic and to those of all topics, unless its author is muted.
     fn emit(&mut self, event: TopicEvent) {
         let Some(event) = self.audience.shown(event) else {
             return;

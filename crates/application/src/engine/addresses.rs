@@ -24,8 +24,10 @@ pub(crate) async fn is_on_loopback(network: &dyn TopicNetwork) -> bool {
     !listen.is_empty() && listen.iter().all(|socket| socket.ip().is_loopback())
 }
 
-/// Chooses at most `most` addresses for a ticket from `ranked`, which has the best first: the best IP
-/// address, then one that is reached from other networks, then the rest.
+/// Chooses at most `most` addresses for a ticket from `ranked`, which has the best first.
+///
+/// It takes the best IP address, then one that works from other networks (a relay, or else a public IP address), and
+/// then the rest in their order.
 pub(crate) fn best_addresses(
     mut ranked: Vec<PeerAddress>,
     is_on_loopback: bool,

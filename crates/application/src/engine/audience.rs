@@ -20,33 +20,36 @@ use crate::{
     views::{AuthorView, Changed, NamedTopic, NodeEvent, TopicEvent},
 };
 
-/// Events of all topics that a subscriber may lag behind before it is told to read again.
+/// The number of events that a subscriber may fall behind. Beyond that it misses events, and is told to read again.
 const NEWS_CAPACITY: usize = 4_096;
 
-/// Authors whose names are kept at hand: some megabytes. The names of others are in the store.
+/// The most authors whose names are kept in memory, which takes a few megabytes. Other names are only in the store.
 pub(super) const NAMES_MAX: u32 = 20_000;
 
-/// Peers whose authors are kept at hand.
+/// The most peers for which the author is kept in memory.
 const PEERS_MAX: usize = 4_096;
 
-/// Chooses among the events of all topics.
+/// Decides from a topic's name and one of its events whether a waiting task is woken.
 pub type EventFilter = fn(&TopicName, &TopicEvent) -> bool;
 
-/// The listeners of all topics of a node.
+/// The subscribers of all topics of a node, and the other state that all topics share.
 pub(super) struct Audience {
     /// The user. Their name is kept even when `names` is full.
     own: AuthorId,
     news: broadcast::Sender<NodeEvent>,
     /// Tasks that sleep until an event passes their filter.
     sleepers: RwLock<Vec<(EventFilter, Weak<Notify>)>>,
-    /// Tasks that sleep until the log of a private topic changes.
+    /// Tasks that sleep until the membership log of a private topic changes.
     log_sleepers: RwLock<Vec<Weak<Notify>>>,
+    /// Which private topics have changed, for the task that updates their mailboxes.
     pub(super) changes: ChangeLog,
+    /// The present time as other clocks have confirmed it, by which expired messages are erased.
     pub(super) second_clock: SecondClock,
     muted: RwLock<HashSet<AuthorId>>,
     names: RwLock<HashMap<AuthorId, String>>,
     /// Private topics that were renamed after they started.
     renamed: RwLock<HashMap<TopicId, TopicName>>,
+    /// The author to whom each peer has proved that it belongs.
     peers: RwLock<HashMap<PeerId, AuthorId>>,
     /// A lock for each peer that is being asked which author it belongs to.
     asking: Mutex<HashMap<PeerId, Arc<tokio::sync::Mutex<()>>>>,
@@ -91,7 +94,7 @@ impl Audience {
     }
 
     /// Wakes the tasks that wait for a membership log to change. It is called when a private topic has stored or erased
-    /// statements or keys, and when some have arrived encrypted for a direct message.
+    /// statements or keys, and when an encrypted event has brought some for a direct message.
     pub(super) fn log_changed(&self) {
         let sleepers = self.log_sleepers.read();
         let sleepers = sleepers.unwrap_or_else(PoisonError::into_inner);
@@ -100,7 +103,7 @@ impl Audience {
         }
     }
 
-    /// A request for a new member key has come, or was confirmed.
+    /// Tells the subscribers that a member's request for a new member key has arrived, or was confirmed.
     pub(super) fn key_requests_changed(&self) {
         self.broadcast(NodeEvent::changed(Changed::KeyRequests));
     }
@@ -133,7 +136,7 @@ impl Audience {
         }
     }
 
-    /// Gives a topic another name than the one in its keys, or with `None` that one again.
+    /// Sets the name under which a topic is shown. `None` goes back to the name in its keys.
     pub(super) fn rename_topic(&self, topic: TopicId, name: Option<TopicName>) {
         let mut renamed = self.renamed.write().unwrap_or_else(PoisonError::into_inner);
         match name {
@@ -152,7 +155,7 @@ impl Audience {
     pub(super) fn set_author(&self, peer: PeerId, author: AuthorId) -> AuthorView {
         let mut peers = self.peers.write().unwrap_or_else(PoisonError::into_inner);
         if peers.len() >= PEERS_MAX {
-            // A peer that is met again is asked again.
+            // Forgetting is harmless: a peer is asked for its author again when it next connects.
             peers.clear();
         }
         peers.insert(peer, author);
@@ -179,7 +182,7 @@ impl Audience {
         turn.lock_owned().await
     }
 
-    /// The author of this node, by name.
+    /// The user, with their name.
     pub(super) fn own_author(&self) -> AuthorView {
         self.named(self.own)
     }
@@ -190,6 +193,7 @@ impl Audience {
         (!muted.contains(&author)).then(|| self.named(author))
     }
 
+    /// An author with their name, if that is in memory.
     pub(super) fn named(&self, pubkey: AuthorId) -> AuthorView {
         let names = self.names.read().unwrap_or_else(PoisonError::into_inner);
         let name = names.get(&pubkey).cloned();
@@ -198,8 +202,9 @@ impl Audience {
 
     /// Prepares an event for the subscribers: fills in its author's name, or returns `None` if the author is muted.
     ///
-    /// Writes to kukuri's own keys are not shown as entries. A pin becomes a change of the pinned post, and a write
-    /// that describes the topic makes the subscribers read the names again.
+    /// Writes to kukuri's reserved keys in the key-value store are not shown as entries. A write that pins a post
+    /// becomes a change of that post. A write that describes the topic, such as its timer, is replaced by an event that
+    /// makes the subscribers read the topics' names and views again.
     pub(super) fn shown(&self, mut event: TopicEvent) -> Option<TopicEvent> {
         if matches!(&event, TopicEvent::Entry { entry } if describes_topic(&entry.key)) {
             self.broadcast(NodeEvent::changed(Changed::Names));

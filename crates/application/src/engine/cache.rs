@@ -1,8 +1,9 @@
 //! What a node keeps in memory, so that a write need not read the database.
 //!
-//! Everything here is stamped with the [revision](TopicBook::revision) that the book had *before* the value was read
-//! or committed, and is used only while the book still has that revision. So nobody has to remember to clear it.
-//! Must never hold a value that can change while the revision stays.
+//! The topic book has a [revision](TopicBook::revision), a number that changes with every commit that could outdate
+//! these values. Each value is stamped with the revision from *before* it was read or committed, and is used only while
+//! the book still has that revision. So nobody has to remember to clear the cache. It must never hold a value that can
+//! change while the revision stays the same.
 
 use std::{
     collections::{BTreeSet, HashMap},
@@ -13,13 +14,13 @@ use kukuri_domain::{EventId, Hlc, SignedEvent, VerifiedEvent, timer::Timer};
 
 use crate::ports::TopicBook;
 
-/// How long own writes are kept at most. Members fetch a burst within seconds.
+/// How long the user's own writes stay in `OwnWrites` at most. Members fetch a burst of writes within seconds.
 pub(super) const OWN_WRITES_KEPT_MS: u64 = 10_000;
 
-/// The size from which on no further own writes are kept. It is about 10,000 short ones.
+/// `OwnWrites` takes no further writes once it holds this many bytes, which is about 10,000 short ones.
 const OWN_WRITES_BYTES_MAX: usize = 4 << 20;
 
-/// The result of a read.
+/// The cached result of one read, with the book's revision from before that read.
 #[derive(Default)]
 pub(crate) struct Cached<T>(Mutex<Option<(u64, T)>>);
 
@@ -55,18 +56,22 @@ impl<T: Clone> Cached<T> {
     }
 }
 
-/// What the actor of a topic and its handles share.
+/// The cached values of one topic, which its actor and its handles share.
 #[derive(Default)]
 pub(crate) struct TopicCache {
-    /// The timer for new posts.
+    /// The time after which new posts disappear, if the topic has such a timer.
     pub(crate) timer: Cached<Option<Timer>>,
-    /// Whether an offer or a notice says that the topic was recreated.
+    /// Whether anybody claims that the topic was replaced by a new one after its owner key was stolen.
     pub(crate) has_claims: Cached<bool>,
-    /// The greatest clock among the stored entries, apart from those that the listeners have yet to hear of.
+    /// The greatest logical timestamp among the stored key-value writes, not counting those that have yet to be
+    /// reported to the subscribers.
     pub(super) shown_clock: Cached<Hlc>,
 }
 
-/// The latest committed writes of this device to entries. Each member of a private topic fetches them in a burst.
+/// This device's latest committed key-value writes.
+///
+/// After a burst of writes in a private topic, every member fetches them by id. Those requests are answered from here
+/// instead of from the database.
 #[derive(Default)]
 pub(super) struct OwnWrites {
     revision: Option<u64>,
@@ -93,7 +98,8 @@ impl OwnWrites {
         }
     }
 
-    /// The events with these ids, if all of them are here. The network cuts an answer that is too long.
+    /// The events with these ids, if all of them are cached. The caller need not limit their size, because the network
+    /// truncates an answer that is too long.
     pub(super) fn get(&self, book: &dyn TopicBook, ids: &[EventId]) -> Option<Vec<SignedEvent>> {
         if book.revision()? != self.revision? {
             return None;

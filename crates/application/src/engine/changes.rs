@@ -1,4 +1,5 @@
-//! Collects which private topics have stored something new, so that their mailboxes can be updated.
+//! Collects which private topics have stored something new, so that their mailboxes can be updated. A mailbox is a set
+//! of Nostr relays at which messages wait for members who are offline.
 //!
 //! The actors add to it, and `use_cases::mailbox` is its only reader. Unlike a subscriber, that reader misses nothing,
 //! and is not woken once for each event.
@@ -12,7 +13,7 @@ use std::{
 use kukuri_domain::TopicId;
 use tokio::sync::Notify;
 
-/// Changes that nobody has taken yet.
+/// The changes since the reader last called `take`.
 #[derive(Debug, Default)]
 pub(crate) struct Changes {
     /// The topics that have stored or erased events.

@@ -5,8 +5,8 @@
 //! node then runs two topics, each with its own actor:
 //!
 //! - The *plain topic* is the ordinary public topic, in which anybody can write.
-//! - The *circle topic* takes only the circle's events, the labels and the founder's page. So strangers cannot flood
-//!   it.
+//! - The *circle topic* takes only the circle's events, the labels and the founder's *page*, which has the topic's
+//!   description and pinned posts. So strangers cannot flood it.
 //!
 //! This module starts and ends the circle topic, and publishes labels and the page. `keeper` moves events when roles
 //! change. The circle topic must never be listed among the joined topics, and nothing is ever removed from the plain
@@ -33,8 +33,10 @@ use crate::{
 };
 
 impl Engine {
-    /// Chooses the founder of a public topic, or none. If the topic is joined, it returns when the new circle
-    /// topic runs and has the circle's stored events.
+    /// Chooses whose moderation the user follows in a public topic. `None` follows nobody.
+    ///
+    /// If the topic is joined, this returns when the new circle topic runs and the approved people's stored events have
+    /// been copied into it.
     ///
     /// # Errors
     /// [`JoinError`]; if the choice was stored, the next start follows it.
@@ -55,9 +57,10 @@ impl Engine {
         if plain.circle().map(|circle| circle.founder()) == founder {
             return Ok(());
         }
-        // End the old circle topic first, so that its keeper records nothing after the founder has changed.
+        // End the old circle topic first, so that its `keeper` task records nothing after the founder has changed.
         self.end_circle(id).await;
         let recorded = record_founder(book.as_ref(), name, founder).await;
+        // Start a circle topic even if the record failed. It is then the old founder's again.
         self.begin_circle(&plain, true).await?;
         recorded?;
         drop(one_at_a_time);
@@ -71,7 +74,8 @@ impl Engine {
         Ok(())
     }
 
-    /// Starts the circle topic of a plain topic that runs, if it has a founder.
+    /// Starts the circle topic of a running plain topic, if the user has chosen a founder for it. `is_looked_at` says
+    /// that the topic is in use now, so that it searches for members more often.
     pub(super) async fn begin_circle(
         &self,
         plain: &TopicHandle,
@@ -110,13 +114,15 @@ impl TopicHandle {
     /// topic's events match the new roles.
     ///
     /// # Errors
-    /// [`PostError::NotAMember`] if the user is no host; after any other, some labels may be stored.
+    /// [`PostError::NotAMember`] if the user is neither the founder nor a moderator. After any other error, some of the
+    /// labels may be stored.
     pub async fn label(&self, word: Word, subjects: &[Subject]) -> Result<(), PostError> {
         self.label_from(self.ports.clock.now().unix, word, subjects)
             .await
     }
 
-    /// Like `label`, but dated at `earliest`, or just after the labels that this device has about the subject.
+    /// Like `label`, with a chosen time. Only the latest label counts, so each is dated at `earliest` or just after the
+    /// stored labels about its subject, whichever is later.
     pub(crate) async fn label_from(
         &self,
         earliest: UnixMs,
@@ -130,6 +136,8 @@ impl TopicHandle {
             let replaced = circle.label_times(*subject);
             let draft = |at| Draft::label(circle.id(), word, *subject, at);
             let posted = topic.publish_replacing(earliest, &replaced, draft).await?;
+            // If the last published label is dated in the future, it already has a twin with the present time. Record
+            // that, so that `repeating` publishes no other.
             topic.record_repeated(posted.event.order()).await?;
         }
         Ok(topic.follow_labels().await?)
@@ -143,7 +151,7 @@ impl TopicHandle {
         self.set_page_from(self.ports.clock.now().unix, page).await
     }
 
-    /// Like `set_page`, but dated at `earliest`, or just after the page that this device has.
+    /// Like `set_page`, but dated at `earliest` or just after the stored page, whichever is later.
     pub(crate) async fn set_page_from(
         &self,
         earliest: UnixMs,
@@ -155,6 +163,7 @@ impl TopicHandle {
         let replaced = Vec::from_iter(circle.page_order().map(|order| order.at()));
         let draft = |at| Draft::page(&topic.keys, page, at);
         let posted = topic.publish_replacing(earliest, &replaced, draft).await?;
+        // As in `label_from`, a page that is dated in the future needs no further copy.
         topic.record_repeated(posted.event.order()).await?;
         topic.follow_labels().await?;
         Ok(posted)

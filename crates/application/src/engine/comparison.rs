@@ -1,4 +1,4 @@
-//! Asks a member whether it has the same set of events as this device, or has certain own events.
+//! Asks a member whether it has the same set of events as this device, or whether it has certain events of the user.
 //!
 //! The commands that wait for a sync or a delivery use this, and so does a topic's view. It only asks: the session
 //! exchanges what is missing. A private topic's set includes its membership log. An outdated comparison must never be
@@ -34,9 +34,9 @@ pub(crate) enum Comparison {
     Unanswered,
     /// One of the two lacks an event.
     Different,
-    /// This topic is full, and the two differ only in entries and profiles, which it does not take.
+    /// This topic has reached its limit for key-value entries and profiles, and the two sets differ only in those.
     SamePosts,
-    /// Both have stored the same events, from the later of their horizons on.
+    /// Both have stored the same events. Times for which one of them has dropped its old events are not compared.
     Equal,
 }
 
@@ -60,16 +60,18 @@ impl TopicHandle {
         summary: &TopicSummary,
     ) -> Result<(Vec<InStepView>, Vec<OutOfStepView>), StoreError> {
         let cut = cut_after(self.ports.clock.now().unix);
-        // In two cases no device counts as in sync. If this device was removed, it no longer hears of new events. And
-        // no comparison covers events that are dated ahead, as other people's posts are after this machine's clock was
-        // set back.
+        // In two cases no device counts as in sync. One is that this device was removed from the topic, and no longer
+        // hears of new events. The other is that it has events dated in the future, which no comparison covers. Other
+        // people's posts look like that after this machine's clock was set back.
         let is_in = self.group().is_none_or(|it| it.standing() == Standing::In);
         let may_hold = is_in && summary.dated_ahead == 0 && summary.last_post_at < Some(cut);
-        // Caches the summary of our set for each start time. Members keep history from different times on.
+        // This caches the fingerprint of our set for each start time, because members keep history from different times
+        // on.
         let mut ours = BTreeMap::new();
         let mut in_step = Vec::new();
         let mut out_of_step = Vec::new();
         for (&peer, &(agreement, validity)) in &snapshot.evidence {
+            // Skip a device that is no longer a member of the private topic.
             if self
                 .group()
                 .is_some_and(|it| !it.endpoints().contains(&peer))
@@ -77,6 +79,9 @@ impl TopicHandle {
                 continue;
             }
             let agreed = agreement.set;
+            // Does the last agreement still hold? Not if a difference was seen since (`Void`). It does for a neighbour
+            // that keeps up. For any other device, it holds only if our set has not changed since. Only simulations
+            // switch the safeguard off, and so skip that check.
             let holds = match validity {
                 Validity::Void => false,
                 Validity::IfUnchanged if Safeguard::AgeAgreements.is_on() => {
@@ -117,6 +122,7 @@ impl TopicHandle {
         let id = self.keys.id;
         let now = ports.clock.now().unix;
         let cut = cut_after(now);
+        // The horizon is the time before which a device has dropped its events. Compare from the later of the two on.
         let horizon = *ports.store.horizon(id).await?.borrow();
         let mut ours = ports.store.sync_summary(id, cut, horizon).await?;
         let request = SyncRequest::Summary(ours);
@@ -135,10 +141,11 @@ impl TopicHandle {
                 set: ours,
                 at: now,
             };
-            // A topic that has closed counts nobody.
+            // This fails if the topic has ended, and then the agreement no longer matters.
             let _ = self.commands.send(agreed).await;
-            // The member has just confirmed the time, so expired values may be deleted. Do it now, because a node that
-            // runs for one command would end before the actor does it. A deletion changes the set.
+            // The member's answer has just confirmed the time, so the user's expired key-value entries may be deleted.
+            // Do it now, because a node that runs for one command would end before the actor does it. A deletion is a
+            // new event, so the sets then differ again.
             match self.delete_expired().await {
                 Ok(true) => return Ok(Comparison::Different),
                 Ok(false) => {}
@@ -154,7 +161,8 @@ impl TopicHandle {
         }
     }
 
-    /// Compares the sets without entries and profiles. One message shows it, since equal ranges need no other.
+    /// Whether the two sets are equal apart from key-value entries and profiles. One round of reconciliation is enough,
+    /// because only sets that differ need a second.
     async fn has_same_posts(&self, peer: PeerId, since: UnixMs) -> Result<bool, StoreError> {
         let ports = &self.ports;
         let message = SKIP_CURRENT.to_vec();
@@ -177,7 +185,7 @@ impl TopicHandle {
         }
     }
 
-    /// Asks a member for own events, and records a receipt for each one that it returns.
+    /// Asks a member for these events of the user. Each one that it returns is recorded as delivered to that member.
     pub(crate) async fn confirm_with(
         &self,
         peer: PeerId,

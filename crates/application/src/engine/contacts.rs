@@ -14,7 +14,8 @@ use crate::{
     views::{AuthorView, ContactView, NameMark},
 };
 
-/// The members of the private topics that this device is in, and the people of its direct messages.
+/// The *known* people: the members of the private topics that this device belongs to, and the partners of its direct
+/// messages.
 pub(crate) async fn known_people(
     engine: &Engine,
     store: &dyn EventStore,
@@ -44,6 +45,7 @@ pub(crate) struct Namesakes {
     shown: Bearers,
     /// The known people who have a nickname, by their own name.
     renamed: Bearers,
+    /// Everybody whose name is stored.
     strangers: Bearers,
     /// The founders and moderators of the user's public topics.
     hosts: Bearers,
@@ -52,7 +54,7 @@ pub(crate) struct Namesakes {
 }
 
 impl Namesakes {
-    /// `everybody` has the names that this profile has stored.
+    /// Builds the index. `everybody` has all people whose names are stored on this device.
     pub(crate) fn new(
         own: &AuthorView,
         contacts: &[ContactView],
@@ -82,8 +84,8 @@ impl Namesakes {
         }
     }
 
-    /// Adds a person with their role in a moderated topic. Whoever else takes a host's name is marked as a lookalike,
-    /// and so is an unapproved person who takes an approved person's name.
+    /// Adds a person with their role in a moderated topic. Anybody else who takes the name of a founder or moderator is
+    /// marked as a lookalike, and so is an unapproved person who takes an approved person's name.
     pub(crate) fn add_role(&mut self, key: AuthorId, name: Option<&str>, role: CircleRole) {
         match role {
             CircleRole::Host => self.hosts.add(key, name),
@@ -102,6 +104,7 @@ impl Namesakes {
             return NameMark::Plain;
         };
         let is_among = |bearers: &Bearers| bearers.has_other(&name, key);
+        // A known person is compared only with the user and other known people, so no stranger can cause a mark here.
         if contact.is_some_and(|contact| contact.is_known) {
             return if is_among(&self.shown) {
                 NameMark::Namesake
@@ -112,6 +115,9 @@ impl Namesakes {
         if is_among(&self.shown) || is_among(&self.renamed) {
             return NameMark::Lookalike;
         }
+        // Compare with the moderators first, and then with the approved people. The first value says whether this
+        // author is in that group under this name, and the second whether somebody else in it has the name. Only an
+        // outsider who uses such a name is a lookalike.
         for protected in [&self.hosts, &self.members] {
             match (protected.has(&name, key), is_among(protected)) {
                 (true, false) => return NameMark::Stranger,
@@ -128,7 +134,7 @@ impl Namesakes {
     }
 }
 
-/// People by their comparable name.
+/// The people who have each name. Names are normalised with `comparable_name`, so that similar ones count as equal.
 #[derive(Default)]
 struct Bearers(HashMap<String, Vec<AuthorId>>);
 

@@ -24,7 +24,9 @@ impl std::fmt::Debug for Current {
 
 #[derive(Default)]
 struct State {
+    /// The epoch whose gossip topic is joined for sending, with its keys.
     joined: Option<(EventId, Arc<EpochKeys>)>,
+    /// The epochs in which it is safe to send.
     good: BTreeSet<EventId>,
 }
 
@@ -36,8 +38,8 @@ impl Current {
 
     /// Allows sending only in the epochs `good`, with immediate effect.
     ///
-    /// The session hears of a removal through two channels in a row, so it may still send a post under the old keys.
-    /// That send fails here, and the sync in the next epoch delivers the post.
+    /// The news of a removal takes a moment to reach the topic's actor, which may meanwhile try to send a post under
+    /// the old keys. That send fails here, and the sync in the next epoch delivers the post.
     pub(super) fn allow_only(&self, good: BTreeSet<EventId>) {
         self.lock().good = good;
     }

@@ -20,7 +20,8 @@ use crate::{
     views::{AttemptResult, AttemptView, ExplainView, RelayView, Standing, TopicView},
 };
 
-/// Once an attempt has ended this long after the join, a cause is named even if a dial is still under way.
+/// Once an attempt has ended this long after the topic was joined, the search has had enough time, and a cause is named
+/// even if a dial is still under way.
 const ASKED_MS: u64 = 10_000;
 
 /// The first problem that has to be mended. Returns `None` if everything works, or if the search is not finished.
@@ -48,11 +49,12 @@ pub fn of_topic(
         .or_else(|| of_others(topic))
 }
 
-/// A reason why the members will not answer this device, however long it waits: it is not in the topic, or the clocks
-/// differ too much.
+/// A reason why the members will not answer this device, however long it waits: it is not a member of the private
+/// topic, or the clocks differ too much.
 pub fn of_silence(topic: &TopicView) -> Option<Cause> {
     match topic.standing {
         None | Some(Standing::In | Standing::Waiting) => {
+            // A small difference only puts posts in the wrong order (`Misplaced`), and keeps nobody from answering.
             let is_far_off = topic.clock.dispute?.effect != ClockEffect::Misplaced;
             is_far_off.then(|| own_clock(&topic.clock).unwrap_or(Cause::ClockOfMember))
         }
@@ -70,8 +72,10 @@ fn storage(topic: &TopicView) -> Option<Cause> {
     })
 }
 
-/// Why this device cannot take part in a private topic. `put_off_as` is a peer's answer to its request to enter, if
-/// that answer neither let it in nor ended its wait.
+/// Why this device cannot take part in a private topic, if it cannot.
+///
+/// `put_off_as` is a peer's answer to the device's request to enter, if that answer neither let it in nor ended its
+/// wait. `epoch` counts the topic's secrets, and is 0 while this device has none.
 pub fn standing(standing: Standing, epoch: Epoch, put_off_as: Option<Standing>) -> Option<Cause> {
     match standing {
         Standing::In if epoch == Epoch(0) => Some(Cause::NoSecretYet),
@@ -114,7 +118,7 @@ fn of_others(topic: &TopicView) -> Option<Cause> {
 
 /// Why nobody is connected.
 fn absence(explained: &ExplainView, relay: RelayView) -> Option<Cause> {
-    // Remembered peers alone find nobody new.
+    // The source `Known` only tries peers that were met before. If no other source is on, nobody new can be found.
     let asks = |kind: SourceKind| kind != SourceKind::Known;
     let mut sources = explained.sources.iter();
     if !sources.any(|source| source.enabled && asks(source.source)) {
@@ -125,11 +129,14 @@ fn absence(explained: &ExplainView, relay: RelayView) -> Option<Cause> {
     }
     let answers = Answers::of(&explained.attempts);
     let is_private = explained.topic.visibility == Visibility::Private;
+    // A peer that answers "not in this topic" has left a public topic. In a private one, it probably has another
+    // secret.
     let elsewhere = if is_private {
         Cause::OtherSecret
     } else {
         Cause::PeerElsewhere
     };
+    // The dials give the most specific causes, in this order.
     let found = match answers {
         Answers {
             is_other_version: true,
@@ -152,7 +159,7 @@ fn absence(explained: &ExplainView, relay: RelayView) -> Option<Cause> {
     };
     let of_sources = of_sources(explained);
     found
-        // Without the DHT, no address can be looked up.
+        // An unreachable DHT comes before a missing address, because addresses are looked up in the DHT.
         .or(of_sources.filter(|cause| *cause == Cause::Dht))
         .or_else(|| answers.has_no_address.then_some(Cause::NoAddress))
         .or(of_sources)
@@ -169,6 +176,7 @@ fn is_settled(explained: &ExplainView) -> bool {
 
 /// The cause that the DHT's or mDNS's own results point to.
 fn of_sources(explained: &ExplainView) -> Option<Cause> {
+    // Whether a source's last result has a reason that `is_it` accepts.
     let says = |kind: SourceKind, is_it: fn(&Reason) -> bool| {
         let mut sources = explained.sources.iter().filter(|view| view.source == kind);
         let reasons = sources.find_map(|view| view.reasons.as_ref());
@@ -183,7 +191,8 @@ fn of_sources(explained: &ExplainView) -> Option<Cause> {
         )
     };
     let is_stranger = |why: &Reason| matches!(why, Reason::StrangersOnLan);
-    // The tag of a private topic does not come from its name.
+    // Nodes on the LAN that do not match may mean a misspelt name. That applies only to a public topic, because a
+    // private one is not found by its name.
     let is_public = explained.topic.visibility == Visibility::Public;
     if says(SourceKind::Dht, is_unreachable) {
         Some(Cause::Dht)

@@ -1,14 +1,14 @@
 //! Writes to a topic's key-value store, whose items are called *entries*.
 //!
-//! Each write is a signed event with a hybrid logical clock, and for each key the write with the greatest clock wins.
-//! This module chooses that clock, and checks a write's condition against the entries that are stored here. Two rules
-//! hold:
+//! Each write is a signed event with a timestamp from a hybrid logical clock (`Hlc`), which the code calls its *clock*.
+//! For each key, the write with the greatest timestamp wins. This module chooses that timestamp, and checks a write's
+//! condition against the entries that are stored here. Two rules hold:
 //!
-//! - A write gets a greater clock than the write that it replaces. Otherwise it would lose, although its author had
+//! - A write gets a greater timestamp than the write that it replaces. Otherwise it would lose, although its author had
 //!   seen the other one.
-//! - A write is not dated ahead of the members' time, as far as they have told it. Members refuse such an *early* write
-//!   until its time has come, and then it would replace newer values. The one exception is a write that replaces an
-//!   early one.
+//! - A write is not dated in the future by the members' time, as far as they have reported it. Members refuse a
+//!   future-dated write (`early` in the code) until its time has come, and then it would replace newer values. The one
+//!   exception is a write that has to replace a future-dated one.
 
 use kukuri_domain::{
     Attachment, EntryKey, EntryValue, EventId, EventRef, Hlc, SignedEvent, UnixMs,
@@ -24,7 +24,7 @@ use super::{
 };
 use crate::ports::{IdentityError, StoredEntry};
 
-/// Writes of one commit. Signing and checking them takes about 20 ms.
+/// The most writes in one commit. Signing and checking that many takes about 20 ms.
 const COMMIT_WRITES_MAX: usize = 256;
 
 /// A condition of a write. It is checked against this device's store only.
@@ -32,9 +32,9 @@ const COMMIT_WRITES_MAX: usize = 256;
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum Condition {
-    /// The key holds nothing.
+    /// The key has no value.
     Absent,
-    /// The key holds something.
+    /// The key has a value.
     Present,
     /// The key's current value comes from this write.
     Revision(
@@ -53,12 +53,12 @@ pub struct EntryWrite {
     pub value: Option<EntryValue<'static>>,
     /// The time after which the value expires, in milliseconds.
     pub ttl_ms: Option<u64>,
-    /// Only if this is so in the local store. Others may write at the same time.
+    /// Write only if this condition holds in the local store. Other members may write at the same time.
     pub only_if: Option<Condition>,
 }
 
 impl EntryWrite {
-    /// A write of this value; without one a deletion.
+    /// An unconditional write of this value. `None` deletes the entry.
     pub fn new(key: EntryKey, value: Option<EntryValue<'static>>) -> Self {
         Self {
             key,
@@ -68,7 +68,7 @@ impl EntryWrite {
         }
     }
 
-    /// A deletion of a key that holds something.
+    /// A deletion that fails if the key has no value.
     pub fn delete(key: EntryKey) -> Self {
         Self {
             only_if: Some(Condition::Present),
@@ -82,13 +82,14 @@ impl TopicHandle {
     /// All conditions are checked before the first write.
     ///
     /// # Errors
-    /// [`PostError`]; if a condition does not hold, no write was made; otherwise some may have
-    /// been.
+    /// [`PostError`]. If a condition does not hold, nothing was written. After any other error, some of the writes may
+    /// be stored.
     pub async fn write_entries(&self, changes: Vec<EntryWrite>) -> Result<Vec<Posted>, PostError> {
         self.write_holding(changes, None).await
     }
 
-    /// Like [`write_entries`](Self::write_entries), for a write whose value is the URL of a file.
+    /// Like [`write_entries`](Self::write_entries). If `file` is given, the value is the URL of that file, and the
+    /// write names it as an attachment.
     pub(crate) async fn write_holding(
         &self,
         changes: Vec<EntryWrite>,
@@ -97,11 +98,14 @@ impl TopicHandle {
         // The lock is held until the writes are committed, so that the next caller's conditions see them.
         let _one_at_a_time = self.entry_writing.lock().await;
         let now = self.ports.clock.now().unix;
+        // First repair any writes that a wrong clock has dated in the future, and learn which timestamps the members
+        // accept.
         let members = self.mend(now).await?;
         let keys: Vec<EntryKey> = changes.iter().map(|change| change.key.clone()).collect();
         let is_conditional = changes.iter().any(|change| change.only_if.is_some());
         let store = &self.ports.store;
         let topic = self.keys.id;
+        // `seen` is the greatest timestamp in the topic, and `is_ahead` says that it lies in the future.
         let seen = store.entry_clock(topic).await?;
         let is_ahead = members.refuse(seen);
         let current = if is_conditional || is_ahead {
@@ -112,11 +116,13 @@ impl TopicHandle {
         for change in &changes {
             check(change, &current, now)?;
         }
-        // If the greatest clock in the store belongs to an early write, do not continue from it: members would refuse
-        // every new write. Only a write to that same key has to exceed it.
+        // If the greatest timestamp in the store lies in the future, do not continue from it, because members would
+        // refuse every new write. Only a write to that same key has to exceed it.
         let mut clock = if is_ahead { Hlc::default() } else { seen };
         let mut drafts = Vec::with_capacity(changes.len());
         for change in changes {
+            // Exceed the timestamp of the key's current write. If that puts this write in the future, the following
+            // writes do not continue from it.
             let taken = current.iter().filter_map(|stored| stored.event.entry());
             let taken = taken.filter(|entry| entry.key == change.key);
             let taken = taken.map(|entry| entry.rank.clock).max();
@@ -155,7 +161,8 @@ impl TopicHandle {
                 posts.push((verified, reply));
                 answers.push((event, answer));
             }
-            // A circle topic takes no entries.
+            // A moderated topic also has a second, *circle* topic, which accepts no entries. So always write to the
+            // ordinary, *plain* one.
             let commands = self.plain_topic().commands;
             let sent = commands.send(Command::Posts(posts)).await;
             sent.map_err(|_| TopicClosed)?;
@@ -170,7 +177,7 @@ impl TopicHandle {
         Ok(posted)
     }
 
-    /// Copies writes from another topic into this one, signed by the user but with their original clocks. So a copy
+    /// Copies writes from another topic into this one, signed by the user but with their original timestamps. So a copy
     /// loses against whatever was written here since. A value that has expired becomes a deletion.
     pub(crate) async fn copy_entries(&self, writes: &[SignedEvent]) -> Result<(), PostError> {
         let _one_at_a_time = self.entry_writing.lock().await;
@@ -195,12 +202,13 @@ impl TopicHandle {
         self.publish_writes(drafts).await.map(drop)
     }
 
-    /// Deletes the own values that have expired by both this clock and a member's. Returns whether there were any.
+    /// Deletes the user's values that have expired by both this machine's time and a member's. Returns whether there
+    /// were any.
     ///
     /// Members always keep and sync the winning write of a key, so an expired value can only be dropped after it has
-    /// lost to another write. Its deletion gets a clock just one tick greater, so that it does not replace anything
-    /// that was written since. The deletion repeats the value's expiration, which distinguishes it from one that a user
-    /// asked for.
+    /// lost to another write. Its deletion gets a timestamp just one tick greater, so that it does not replace anything
+    /// that was written since. The deletion repeats the value's expiry time, which distinguishes it from one that a
+    /// user asked for.
     pub(super) async fn delete_expired(&self) -> Result<bool, PostError> {
         let mut has_deleted = false;
         loop {
@@ -229,21 +237,21 @@ impl TopicHandle {
         }
     }
 
-    /// Writes own entries anew that were written while this machine's clock was ahead. Members
-    /// refuse them now, and would take them later in place of newer ones.
+    /// Writes again, with the present time, the user's entries that a wrong clock has dated in the future. Members
+    /// refuse those now, and would accept them later in place of newer values.
     pub(super) async fn mend_entries(&self) -> Result<(), PostError> {
         let _one_at_a_time = self.entry_writing.lock().await;
         self.mend(self.ports.clock.now().unix).await.map(drop)
     }
 
-    /// Writes an own value again after it was replaced by a write that is really older, but was dated ahead.
+    /// Restores a value of the user after it was replaced by a write that is really older, but was dated in the future.
     ///
-    /// This device first saw that early write, `id`, at the time `since`. It refused it then, and has accepted it now
-    /// that its time has come. A value or a deletion that was written after `since` is the newer one, and is restored.
-    /// One from before `since` stays replaced.
+    /// This device first saw that future-dated write, `id`, at the time `since`. It refused it then, and has accepted
+    /// it now that its time has come. A value or a deletion that was written after `since` is really the newer one, and
+    /// is written again. One from before `since` stays replaced.
     ///
-    /// A device restores only what it wrote itself. So only one of the user's devices does it, and none repeats what a
-    /// thief wrote with the user's key.
+    /// A device restores only what it wrote itself. So only one of the user's devices does it. And since a thief who
+    /// has one of them can sign in the user's name, this also keeps the others from repeating his writes.
     pub(super) async fn uphold_entry(
         &self,
         key: EntryKey,
@@ -254,6 +262,8 @@ impl TopicHandle {
         let members = self.mend(self.ports.clock.now().unix).await?;
         let store = &self.ports.store;
         let written_here = store.own_writes(self.keys.id, vec![key.clone()]).await?;
+        // Read the key's two highest writes. Go on only if the winner is the future-dated write, and the one that it
+        // replaced was written on this device after `since`.
         let writes = store.entry_writes(self.keys.id, key, 2).await?;
         let [early, own] = writes.as_slice() else {
             return Ok(());
@@ -274,14 +284,15 @@ impl TopicHandle {
             .map(drop)
     }
 
-    /// Withdraws the own writes that members would refuse as early, and repeats those that were still winning with the
-    /// present time. Returns which clocks the members accept.
+    /// Removes from the store the user's writes that members would refuse as future-dated. Those that were still the
+    /// values of their keys are written again with the present time. Returns which timestamps the members accept.
     async fn mend(&self, now: UnixMs) -> Result<Members, PostError> {
         let snapshot = self.snapshot(false).await?;
         let view = self.clock_view(&snapshot);
         let present = view.present(now);
         let members = Members {
-            // If this clock is behind the members', keep to it. Their word alone never dates a write later.
+            // Use the members' time if this machine's clock is ahead of it. Never use it to date a write later than the
+            // local time, because the members may be wrong.
             present: present.min(now),
             latest: (view.members > 0)
                 .then(|| UnixMs(present.0.saturating_add(EVENT_FUTURE_MS_MAX))),
@@ -307,10 +318,11 @@ impl TopicHandle {
         } else {
             seen
         };
-        // The least clock first, so that their order stays.
+        // Write them again from the oldest to the newest, so that they keep their order.
         for (event, _) in withdrawn.iter().rev().filter(|(_, is_wanted)| *is_wanted) {
             let Some(entry) = event.entry() else { continue };
             clock = Hlc::after(clock, members.present);
+            // Move the expiry back by as much as the timestamp, so that the value keeps its lifetime.
             let early_ms = entry.rank.clock.ms.saturating_sub(clock.ms);
             let expires_at = entry.expires_at;
             let expires_at = expires_at.map(|at| UnixMs(at.0.saturating_sub(early_ms)));
@@ -323,15 +335,16 @@ impl TopicHandle {
     }
 }
 
-/// The range of clocks that the members accept in a write.
+/// The range of timestamps that the members accept in a write.
 struct Members {
-    /// The time at which a write is made.
+    /// The time to give a new write.
     present: UnixMs,
-    /// The latest time that they take; `None` if nobody has told their time.
+    /// The latest time that the members accept. `None` if no member has reported its time.
     latest: Option<UnixMs>,
 }
 
 impl Members {
+    /// Whether the members would refuse a write with this timestamp as future-dated.
     fn refuse(&self, clock: Hlc) -> bool {
         self.latest.is_some_and(|latest| clock.at() > latest)
     }

@@ -8,8 +8,8 @@ use crate::{
 };
 
 impl Engine {
-    /// Lets a loop over all topics skip one that was left meanwhile: returns `None` in place of its "closed" error. If
-    /// the whole node is stopping, that error is passed on.
+    /// Lets a loop over all topics skip one that was left meanwhile: returns `None` in place of that topic's "closed"
+    /// error. If the whole node is stopping, the error is passed on.
     pub(crate) fn skip_ended<T>(
         &self,
         answer: Result<T, impl Into<Failure>>,

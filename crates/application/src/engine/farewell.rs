@@ -1,10 +1,10 @@
 //! Tells the members of a private topic that the user has left it.
 //!
-//! Leaving ends the topic at once, even if no member is online. So its membership goes on running in the background,
-//! until a member has heard of the leave. Such a *hidden* membership only talks to single devices: it has no session
-//! and no gossip, and no front end sees it.
+//! Leaving ends the topic at once, even if no member is online. So its *membership*, the task that keeps the log of who
+//! belongs to the topic, goes on running in the background until a member has received the leave. Such a *hidden*
+//! membership only talks to single devices: it exchanges no posts, joins no gossip, and no front end sees it.
 //!
-//! The callers hold the engine's lock `changing`, so that a topic never has two memberships.
+//! The callers hold the engine's mutex `Inner::changing`, so that a topic never has two memberships.
 
 use std::{
     collections::HashMap,
@@ -35,7 +35,8 @@ pub(super) struct Hidden {
 
 impl Hidden {
     pub(super) fn network_changed(&self) {
-        // This fails if the membership has ended, or is too busy. The notice is only a hint, so it can be dropped.
+        // This fails if the membership has ended, or is too busy. The message only speeds up a retry, so it can be
+        // dropped.
         let _ = self.told.try_send(FromTopic::NetworkChanged);
     }
 
@@ -47,8 +48,8 @@ impl Hidden {
 impl Engine {
     /// Writes a recorded leave to the membership log if that is still to do, and tells the members in the background.
     ///
-    /// The task ends when one member has accepted the news, or when they keep refusing it. This does nothing for a
-    /// topic that is joined or has nothing to tell.
+    /// The background task ends when one member has accepted the leave, or when the members keep refusing it. This does
+    /// nothing for a topic that is joined, or whose members know everything already.
     pub(super) async fn resume_farewell(&self, id: TopicId) -> Result<(), StoreError> {
         self.end_farewell(id).await;
         if self.inner.cancel.is_cancelled() || self.stopped(id).await?.is_none() {
@@ -68,7 +69,7 @@ impl Engine {
         let mut is_written = false;
         if is_due {
             let left = hidden.group.command(Command::Leave).await;
-            // The membership tries again, and so does the next start.
+            // After a failure the membership tries again, and so does the next start of the node.
             let left =
                 left.inspect_err(|error| tracing::warn!(%error, "a leave is not written yet"));
             is_written = left.is_ok();
@@ -85,7 +86,7 @@ impl Engine {
         Ok(())
     }
 
-    /// Ends the hidden membership, so that the caller can start another one. Returns why the topic was stopped.
+    /// Ends the hidden membership, so that the caller can start the topic again. Returns why the topic was stopped.
     ///
     /// A recorded leave is written to the log first, because the user's other devices may already have left too.
     pub(super) async fn close_farewell(&self, id: TopicId) -> Result<Option<Stopped>, StoreError> {
@@ -97,6 +98,7 @@ impl Engine {
         Ok(Stopped::of(&records))
     }
 
+    /// Ends the topic's hidden membership, if one runs.
     pub(super) async fn end_farewell(&self, id: TopicId) {
         let farewell = self.lock_farewells().remove(&id);
         if let Some(farewell) = farewell {
@@ -104,6 +106,7 @@ impl Engine {
         }
     }
 
+    /// Starts a membership without its topic. `statements` is its stored log.
     pub(super) fn run_hidden(
         &self,
         membership: Membership,

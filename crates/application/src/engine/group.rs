@@ -1,8 +1,10 @@
 //! Drives the membership of one private topic, which the code also calls a *group*.
 //!
 //! The membership is a pure state machine (`kukuri_protocol::membership`). It keeps the *log* of signed *statements*,
-//! such as invites, joins and removals, from which every member computes who is in. A device that is in has a *place*.
-//! The members share one secret for each *epoch*, and a removal begins a new epoch.
+//! such as invites, joins and removals, from which every member computes who belongs to the topic. A device's access to
+//! the topic is called its *place*. The members share one secret for each *epoch*, and a removal begins a new epoch.
+//!
+//! The *session* is the other state machine of a topic. It exchanges the posts, and runs in the topic's own actor.
 //!
 //! The actor here runs beside the topic's own actor. It turns the membership's effects into tasks, and their results
 //! into its inputs. It must never decide who belongs to the topic, and never send a statement that is not on the disk.
@@ -77,25 +79,26 @@ use rendezvous::Rendezvous;
 
 pub(super) use questions::genuine;
 
-/// Requests of users that may wait.
+/// Capacity of the channel of requests from use cases. Further callers wait.
 const REQUESTS_CAPACITY: usize = 16;
 
-/// Batches of statements from the session that may wait. Further ones are dropped, and members send them again.
+/// Capacity of the channel from the topic's actor, which mostly carries batches of statements. Further batches are
+/// dropped, and members send them again.
 const TOLD_CAPACITY: usize = 64;
 
-/// News of neighbours that may wait.
+/// Capacity of the channel that reports neighbours coming and going.
 const NEIGHBOURS_CAPACITY: usize = 64;
 
-/// Events for the session that may wait: as many as the network keeps for a public topic.
+/// Capacity of the channel of network events for the session. It is the same as in a public topic.
 const EVENTS_CAPACITY: usize = 1_024;
 
 /// How long an exchange with one device may take.
 const ASK_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// How long a device that has asked for statements may take to send those that this one lacks.
+/// In a comparison of logs, how long the asking device may take to send the statements that this device lacks.
 const GIVEN_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Peers of the topic whose addresses are looked up at the start.
+/// The most remembered peers whose addresses are loaded when the topic starts.
 const KNOWN_MAX: u32 = 64;
 
 /// The parts of a private topic that run beside its session.
@@ -228,7 +231,7 @@ impl Group {
         )
     }
 
-    /// Whether the topic book has the topic. If not, the first change records and announces it.
+    /// Whether the topic book lists the topic. If not, the first stored change adds it and tells the subscribers.
     pub(super) fn is_recorded(&self) -> bool {
         self.actor.joined.is_none()
     }
@@ -279,8 +282,8 @@ impl Group {
         }
     }
 
-    /// Drives only the membership, of a topic that is not joined. It starts with the first request, speaks
-    /// with single devices and joins no gossip topic.
+    /// Runs only the membership, for a topic that is not joined, for example to tell the members that the user has
+    /// left. It starts with the first request, talks to single devices directly and joins no gossip topic.
     pub(super) async fn run_hidden(self, over: CancellationToken) {
         self.actor.run(None, over).await;
     }
@@ -289,9 +292,9 @@ impl Group {
 /// What a task of the membership ends with.
 enum Ended {
     Input(Input),
-    /// Peers who may know the topic.
+    /// Remembered or configured peers, which the membership may ask.
     Known(Vec<PeerId>),
-    /// What a peer asks.
+    /// A peer's question, whose signatures have been checked, and the channel for the reply.
     Asked(PeerId, Question, oneshot::Sender<GroupReply>),
     Nothing,
 }
@@ -299,12 +302,13 @@ enum Ended {
 /// The result of a change that was stored.
 struct Changed {
     statements: Vec<SignedEvent>,
-    /// Whether the change hid the events of a removed author, or brought back those of one who is in again.
+    /// Whether the change hid the events of a removed author, or brought back those of an author who is a member again.
     has_moved: bool,
-    /// Whether it stored statements, keys, or the record of who has heard of a lost device.
+    /// Whether it stored statements, keys, or the record of which devices have heard that a device was lost.
     has_changed_roster: bool,
 }
 
+/// Owns the membership's state machine, and runs its loop.
 struct GroupActor {
     ports: Ports,
     /// The topic, whose listeners get the news about members. `None` if only the membership runs.
@@ -313,20 +317,28 @@ struct GroupActor {
     membership: Membership,
     /// The log as it is on the disk, parents first.
     stored: Vec<SignedEvent>,
-    /// To be recorded with the first change.
+    /// The topic's row for the topic book, if the book does not list it yet. It is stored with the first change.
     joined: Option<JoinedTopic>,
     requests: mpsc::Receiver<Request>,
+    /// Messages from the topic's actor.
     heard: mpsc::Receiver<FromTopic>,
     neighbours: mpsc::Receiver<NeighbourNews>,
+    /// Questions that other devices ask this one directly.
     questions: mpsc::Receiver<IncomingQuestion>,
     calls: Calls,
     rendezvous: Rendezvous,
+    /// Tells the task `epochs` which gossip topics to join, and in which of them to send.
     following: watch::Sender<Following>,
+    /// The keys of the epoch in which this device sends.
     current: Current,
+    /// Publishes the endpoints of the members' devices.
     places: watch::Sender<Arc<BTreeSet<PeerId>>>,
+    /// Publishes the authors whose events the session accepts.
     writers: watch::Sender<Arc<Writers>>,
+    /// Publishes whether this device is a member.
     standing: watch::Sender<Stands>,
     presence: mpsc::Sender<PresenceInput>,
+    /// Publishes the members and the neighbours to the presence task.
     peers: watch::Sender<Peers>,
     /// The neighbours, each with its epoch.
     links: BTreeSet<(PeerId, EventId)>,
@@ -334,19 +346,23 @@ struct GroupActor {
     /// Peers that wait for an answer.
     asked: HashMap<AskToken, (PeerId, oneshot::Sender<GroupReply>)>,
     next_ask: AskToken,
-    /// Users that wait for an outcome.
+    /// Callers that wait for the outcome of their command.
     waiting: HashMap<CommandToken, oneshot::Sender<Result<Done, GroupError>>>,
     next_command: CommandToken,
-    /// At most one task, which is never aborted: whoever reads the store next must find its change.
+    /// The running write to the store. There is at most one, and it is never aborted, so that whoever reads the store
+    /// next finds its change.
     stores: TaskSet<Result<Changed, StoreTrouble>>,
     /// Whether a change is being stored, or waits for another try.
     is_storing: bool,
     /// See [`GroupHandle::end_when_told`].
     ends_when_told: bool,
+    /// When each member's device was last in contact with this one.
     seen_at: BTreeMap<PeerId, UnixMs>,
-    /// When a device first took part in an epoch, since the start.
+    /// When each device was first seen in each epoch, since this task started.
     met_at: BTreeMap<(EventId, PeerId), UnixMs>,
+    /// The last neighbour that had the topic's secret without being a member, and when it was noticed.
     stranger: Option<(PeerId, UnixMs)>,
+    /// When the membership wants its next `Input::Tick`.
     wakes_at: Option<Instant>,
 }
 
@@ -365,7 +381,7 @@ impl GroupActor {
                 let known = known.await;
                 self.tasks.spawn(async { known });
                 // Handle the first command before starting. A device that leaves then asks each member only once, with
-                // the leave already in its log, and an answer proves that the member has heard of it.
+                // the leave already in its log, so any answer proves that the member has received the leave.
                 let first = over.run_until_cancelled(self.requests.recv()).await;
                 let Some(request) = first.flatten() else {
                     return;
@@ -376,6 +392,7 @@ impl GroupActor {
         self.topic = handle;
         self.drive(Input::Start);
         self.calls.read_soon();
+        // Run until cancelled. After `EndWhenTold`, also stop once everything is stored and a member has received it.
         while !self.ends_when_told || self.is_storing || self.membership.is_telling() {
             let wakes_at = self.wakes_at;
             tokio::select! {
@@ -406,6 +423,7 @@ impl GroupActor {
         while self.stores.join_next().await.is_some() {}
     }
 
+    /// Handles the end of a write: updates the copy of the stored log, and tells the subscribers and the membership.
     fn on_stored(&mut self, outcome: Result<Changed, StoreTrouble>) {
         let is_done = outcome.is_ok();
         self.is_storing = !is_done;
@@ -430,6 +448,7 @@ impl GroupActor {
                     if has_changed_roster {
                         topic.audience.log_changed();
                     }
+                    // Let the mailbox task know that the topic's members may have changed.
                     let changes = &topic.audience.changes;
                     changes.add(|changes| changes.members.extend([topic.keys.id]));
                 }
@@ -475,6 +494,8 @@ impl GroupActor {
                 let token = self.next_command;
                 self.waiting.insert(token, reply);
                 self.drive(Input::Command { token, command });
+                // Publish `Waiting` at once, so that a caller who now waits for the members' answer does not see the
+                // old standing.
                 if self.membership.standing() == Standing::Waiting {
                     self.stand(Standing::Waiting);
                 }
@@ -507,7 +528,7 @@ impl GroupActor {
         }
     }
 
-    /// Stores the peers that a ticket or an owner key's file names, so that they can also be asked after a restart.
+    /// Stores the peers that an invite or an owner key's file names, so that they can also be asked after a restart.
     fn remember(&mut self, peers: &[PeerSpec]) {
         for spec in peers {
             let peer = spec.peer;
@@ -536,10 +557,11 @@ impl GroupActor {
             self.links.remove(&(peer, epoch))
         };
         if self.links.is_empty() {
+            // The last neighbour has gone. It may come back as a restored device, which publishes a *call* to be found.
             self.calls.read_soon();
         } else if is_up && !self.membership.state().has_place(peer) {
             // The log does not name this neighbour. It may be a device that was restored from a backup, which it can
-            // only prove with its call, so look for that now.
+            // only prove by publishing a signed *call* in the DHT or on the LAN. Look for that call now.
             self.calls.read_eagerly();
         }
         self.drive(if is_up {
@@ -565,7 +587,7 @@ impl GroupActor {
             FromTopic::NetworkChanged => {
                 self.rendezvous.network_changed();
                 self.calls.network_changed();
-                // If it is lost, neighbours stay online until their connections time out.
+                // If this input is dropped, unreachable neighbours show as online until their connections time out.
                 let _ = self.presence.try_send(PresenceInput::NetworkChanged);
                 self.drive(Input::NetworkChanged);
             }
@@ -581,12 +603,13 @@ impl GroupActor {
         self.tasks.spawn(async move {
             match questions::question_of(asked).await {
                 Some(question) => Ended::Asked(peer, question, reply),
-                // Dropping the reply refuses.
+                // Dropping `reply` refuses the question.
                 None => Ended::Nothing,
             }
         });
     }
 
+    /// Records that a device was in contact just now.
     fn see(&mut self, peer: PeerId) {
         self.seen_at.insert(peer, self.ports.clock.now().unix);
     }
@@ -605,10 +628,12 @@ impl GroupActor {
         met.map(|((_, peer), at)| (*peer, *at)).collect()
     }
 
+    /// Gives the membership an input, and carries out its effects.
     fn drive(&mut self, input: Input) {
         let now = self.ports.clock.now();
         let effects = self.membership.handle(input, now);
-        // First, so that nobody hears of a removal while the removed device is still served.
+        // Publish the new state before the effects, so that nobody hears of a removal while this node still serves the
+        // removed device.
         self.show_state();
         for effect in effects {
             self.carry_out(effect);
@@ -619,8 +644,10 @@ impl GroupActor {
         }
     }
 
-    /// Publishes who is in to the parts that check events and requests: the session, the network and the presence.
+    /// Publishes the present members to the parts that check events and requests: the session, the network and the
+    /// presence.
     fn show_state(&mut self) {
+        // Stop sending in an epoch as soon as it is no longer safe, because a removed device has its secret.
         let good = self.membership.state().epochs.iter();
         self.current
             .allow_only(good.map(|epoch| epoch.id).collect());
@@ -651,6 +678,7 @@ impl GroupActor {
         }
     }
 
+    /// Carries out one effect of the membership, usually by starting a task. `membership::Effect` documents each.
     fn carry_out(&mut self, effect: Effect) {
         match effect {
             Effect::Store(mut change) => {
@@ -688,6 +716,7 @@ impl GroupActor {
                 });
             }
             Effect::Give { peer, events } => {
+                // Statements are delivered by another comparison of logs, in which the peer may also send some back.
                 let held = events.iter().map(VerifiedEvent::id).collect();
                 let giving = self.ask(peer, Question::Log(held));
                 self.tasks.spawn(async move {
@@ -732,12 +761,12 @@ impl GroupActor {
             }
             Effect::Done { token, outcome } => {
                 // A command can change the standing without an `Effect::Tell`, for example when a device that is
-                // already in accepts a ticket.
+                // already a member accepts an invite.
                 if outcome.is_ok() && !self.is_storing {
                     self.stand(self.membership.standing());
                 }
                 if let Some(reply) = self.waiting.remove(&token) {
-                    // Who wanted it may have gone; it is done all the same.
+                    // The caller may have gone. That does not undo the command.
                     let _ = reply.send(outcome.map_err(GroupError::from));
                 }
             }
@@ -749,12 +778,13 @@ impl GroupActor {
         }
     }
 
+    /// Passes a change of the membership on to the handle and the local subscribers.
     fn on_news(&mut self, news: News) {
         tracing::info!(?news, "the members of a topic");
         match news {
             News::In => self.stand(Standing::In),
             News::Waiting => self.stand(Standing::Waiting),
-            // A person who left is told so, and not that somebody put them out.
+            // If the user left by themselves, say so, and not that somebody removed them.
             News::Out if self.membership.has_left() => self.stand(Standing::Left),
             News::Out => self.stand(Standing::Out),
             News::Left => self.stand(Standing::Left),
@@ -771,11 +801,12 @@ impl GroupActor {
                     topic.announce(TopicEvent::UnknownTo { author });
                 }
             }
-            // `members` reads these from the roster.
+            // These are warnings, which `engine::members` works out from the roster when the members are listed.
             News::UsedTwice(_) | News::Exceeds(_) | News::Spread { .. } => {}
         }
     }
 
+    /// Tells the local subscribers that a person has joined, has gone or has become an admin.
     fn announce(&self, person: AuthorId, change: MemberChange) {
         let author = person.into();
         if let Some(topic) = &self.topic {
@@ -783,6 +814,7 @@ impl GroupActor {
         }
     }
 
+    /// Publishes this device's standing, and tells the local subscribers if it has changed.
     fn stand(&mut self, standing: Standing) {
         let has_changed = self.standing.send_if_modified(|stands| {
             std::mem::replace(&mut stands.standing, standing) != standing
@@ -818,6 +850,7 @@ impl GroupActor {
         });
     }
 
+    /// Asks one device a question. The future yields `None` if the device was not reached or did not answer in time.
     fn ask(
         &self,
         peer: PeerId,
@@ -836,6 +869,8 @@ impl GroupActor {
         }
     }
 
+    /// Sends the membership's answer to the peer that asked. In a comparison of logs, also waits for the statements
+    /// that the peer sends in return.
     fn answer(&mut self, ask: AskToken, answer: Answer) {
         let Some((peer, reply)) = self.asked.remove(&ask) else {
             return;
@@ -869,6 +904,7 @@ fn shown(membership: &Membership) -> (Writers, BTreeSet<PeerId>) {
     (writers, places.collect())
 }
 
+/// Turns the statements that a peer has sent directly into an input for the membership.
 fn heard(from: PeerId, events: Vec<VerifiedEvent>) -> Ended {
     if events.is_empty() {
         Ended::Nothing
@@ -899,12 +935,12 @@ async fn store(ports: Ports, change: GroupChange) -> Result<Changed, StoreTroubl
     }
 }
 
-/// The peers of `network.peers`. A newcomer asks them too.
+/// The peers in the setting `network.peers`. A device that waits to be let in asks them too.
 async fn configured_peers(ports: Ports, topic: Arc<TopicKeys>) -> Ended {
     let query = Query {
         topic,
         now: ports.clock.now().unix,
-        // The source has its peers at hand.
+        // This source only reads the configuration, so it needs no time.
         timeout_ms: 0,
         priority: Priority::background(),
     };
@@ -939,7 +975,7 @@ async fn known_peers(ports: Ports, topic: TopicId) -> Ended {
     }
 }
 
-/// Random bytes of the operating system.
+/// Draws 32 random bytes from the operating system, for a new key or secret.
 pub(super) fn drawn() -> SecretBytes {
     let mut bytes = [0; 32];
     if let Err(error) = OsRng.try_fill_bytes(&mut bytes) {

@@ -1,5 +1,5 @@
-//! The handle through which use cases reach the membership of a private topic: to invite, to remove, or to read who is
-//! in.
+//! The handle through which use cases reach the membership of a private topic: to invite, to remove, or to read who the
+//! members are.
 //!
 //! The membership runs in a task of its own (`group`). This module has the messages to that task, and their errors. A
 //! command must never be reported as done before it is on the disk.
@@ -27,13 +27,16 @@ use crate::{
 /// What connects the actor of a private topic with its membership.
 pub(super) struct GroupLink {
     pub(super) handle: GroupHandle,
+    /// The authors whose events the topic accepts.
     pub(super) writers: watch::Receiver<Arc<Writers>>,
+    /// The channel from the topic's actor to the membership.
     pub(super) told: mpsc::Sender<FromTopic>,
 }
 
 /// What the session tells the membership.
 #[derive(Debug)]
 pub(super) enum FromTopic {
+    /// A peer has sent statements of the membership log, such as invites or removals.
     Statements {
         from: PeerId,
         arrival: Arrival,
@@ -45,9 +48,10 @@ pub(super) enum FromTopic {
     NetworkChanged,
 }
 
-/// An input for the task that shares who is online, who is typing and what was read.
+/// An input for the task that tells the members who is online, who is typing and how far each has read.
 #[derive(Debug)]
 pub(super) enum PresenceInput {
+    /// A report from another member.
     Frame(PresenceFrame),
     /// See [`GroupHandle::set_typing`].
     Typing(bool),
@@ -56,12 +60,14 @@ pub(super) enum PresenceInput {
     NetworkChanged,
 }
 
-/// What a node asks of a private topic.
+/// A request to the membership's task.
 #[derive(Debug)]
 pub(super) enum Request {
+    /// Run a command, and reply when its change is stored.
     Do(Command, oneshot::Sender<Result<Done, GroupError>>),
+    /// Reply with the present members and the log.
     Roster(oneshot::Sender<Roster>),
-    /// End the group when it has nothing left to tell.
+    /// See `GroupHandle::end_when_told`.
     EndWhenTold,
 }
 
@@ -71,7 +77,7 @@ pub enum GroupError {
     /// The rules of the topic do not allow it.
     #[error(transparent)]
     Refused(#[from] Refused),
-    /// The store does not take it at the moment. The node tries again while it runs.
+    /// The change could not be stored for now. The node tries again while it runs.
     #[error("it could not be stored")]
     NotStored(StoreTrouble),
     /// The topic was left.
@@ -79,23 +85,26 @@ pub enum GroupError {
     Closed(#[from] TopicClosed),
 }
 
-/// What a node can ask about who belongs to a private topic. Cheap to clone.
+/// The handle for reading and changing the membership of a private topic. Cheap to clone.
 #[derive(Debug, Clone)]
 pub struct GroupHandle {
     pub(super) id: GroupId,
     pub(super) requests: mpsc::Sender<Request>,
     pub(super) standing: watch::Receiver<Stands>,
     pub(super) presence: mpsc::Sender<PresenceInput>,
+    /// The endpoints of the members' devices.
     pub(super) places: watch::Receiver<Arc<BTreeSet<PeerId>>>,
+    /// The keys of the present epoch, which is the period in which the members use one secret.
     pub(super) current: Current,
 }
 
-/// This device's standing in the topic, as the membership last published it. `trouble` is set if a new topic could not
-/// be stored.
+/// Whether this device is a member of the topic, as the membership last published it.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Stands {
     pub(super) standing: Standing,
+    /// Set if a topic that is being founded or entered could not be stored.
     pub(super) trouble: Option<StoreTrouble>,
+    /// See `GroupHandle::put_off_as`.
     pub(super) put_off_as: Option<Standing>,
     pub(super) is_device_removed: bool,
 }
@@ -118,7 +127,7 @@ impl GroupHandle {
         outcome.await.map_err(|_| TopicClosed)?
     }
 
-    /// Who belongs to the topic, and what was written about that.
+    /// The members of the topic, and the membership log from which they follow.
     ///
     /// # Errors
     /// [`TopicClosed`].
@@ -141,7 +150,7 @@ impl GroupHandle {
         let _ = self.presence.try_send(PresenceInput::Read(marks));
     }
 
-    /// The endpoints of the devices that are in the topic.
+    /// The endpoints of the members' devices.
     pub(crate) fn endpoints(&self) -> Arc<BTreeSet<PeerId>> {
         self.places.borrow().clone()
     }
@@ -151,17 +160,19 @@ impl GroupHandle {
         self.current.get().ok().map(|keys| keys.topic.swarm)
     }
 
-    /// Whether this device is in, waits to be let in, or is out, and why.
+    /// Whether this device is a member, waits to be let in, or is not a member, and why not.
     pub fn standing(&self) -> Standing {
         self.standing.borrow().standing
     }
 
-    /// See [`Membership::put_off_as`](kukuri_protocol::membership::Membership::put_off_as).
+    /// The answer that peers give while this device waits to be let in, or `None` if none has answered. See
+    /// [`Membership::put_off_as`](kukuri_protocol::membership::Membership::put_off_as).
     pub fn put_off_as(&self) -> Option<Standing> {
         self.standing.borrow().put_off_as
     }
 
-    /// See [`Membership::is_device_removed`](kukuri_protocol::membership::Membership::is_device_removed).
+    /// Whether the user is still a member, but this device was removed. See
+    /// [`Membership::is_device_removed`](kukuri_protocol::membership::Membership::is_device_removed).
     pub fn is_device_removed(&self) -> bool {
         self.standing.borrow().is_device_removed
     }
@@ -184,8 +195,8 @@ impl GroupHandle {
         }
     }
 
-    /// Waits until this device is in. Unlike `settled`, it also waits while the device is out, as it is before it has
-    /// asked to be let in.
+    /// Waits until this device is a member. Unlike `settled`, it keeps waiting while the standing is `Out`, which it
+    /// also is before the device has asked to be let in.
     ///
     /// # Errors
     /// [`TopicClosed`].
@@ -196,7 +207,8 @@ impl GroupHandle {
         entered.map(drop).map_err(|_| TopicClosed)
     }
 
-    /// Lets the membership's task end by itself, as soon as a member has accepted or refused its last statements.
+    /// Lets the membership's task end by itself, as soon as a member has accepted or refused its last statements. After
+    /// a leave, the task runs only to deliver those.
     pub(super) async fn end_when_told(&self) {
         // An error means that it has ended already.
         let _ = self.requests.send(Request::EndWhenTold).await;

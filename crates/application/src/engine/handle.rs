@@ -1,8 +1,9 @@
 //! The types that connect a joined topic's handle with its actor: the commands, their results and their errors.
 //!
 //! A moderated public topic runs as two *halves*: the *plain topic*, in which anybody can write, and the *circle
-//! topic*, which takes only the events of approved people (see `circle`). The methods here lead from one half to the
-//! other. Most other methods of the handle are in `topic`.
+//! topic*, which takes only the events of approved people (see `circle`). The user follows the moderation of a
+//! *founder*, who describes the topic in a *page*. The founder and their moderators approve people with *labels*. The
+//! methods here lead from one half to the other. Most other methods of the handle are in `topic`.
 //!
 //! The modules `actor`, `topic`, `circle` and `group` all use these types, so this one must never import them.
 
@@ -38,19 +39,21 @@ use crate::{
 
 /// What the actor is asked to do.
 pub(super) enum Command {
+    /// Store one of the user's events, and send it to the neighbours.
     Post {
         event: VerifiedEvent,
         reply: oneshot::Sender<Result<PostState, PostError>>,
     },
-    /// Own events for one commit.
+    /// Like `Post` for several events, which are stored in one commit.
     Posts(Vec<(VerifiedEvent, oneshot::Sender<Result<PostState, PostError>>)>),
+    /// Report the actor's state. `with_attempts` adds the sources and the past attempts to find members.
     Snapshot {
         with_attempts: bool,
         reply: oneshot::Sender<Snapshot>,
     },
-    /// These events were taken out of the store.
+    /// These events were removed from the store, so the session may accept them again.
     Withdrawn(Vec<EventId>),
-    /// Compare sets with this member now.
+    /// Compare the set of stored events with this member's now, and fetch the difference.
     SyncWith(PeerId),
     /// A comparison that began at the time `at` found that this member has the same set of events.
     Agreed {
@@ -61,7 +64,8 @@ pub(super) enum Command {
     /// The membership of a private topic has just reached this member.
     MemberReached(PeerId),
     NetworkChanged,
-    /// Accept events by these roles from now on. The sender in the reply closes when all earlier commits have ended.
+    /// From now on, accept events according to these roles. The reply is a sender whose `closed()` resolves when all
+    /// earlier commits have ended.
     Circle {
         circle: Arc<Circle>,
         reply: oneshot::Sender<watch::Sender<()>>,
@@ -73,7 +77,8 @@ pub(super) enum Command {
         events: Vec<VerifiedEvent>,
         arrival: Arrival,
     },
-    /// These events came from the topic's mailbox. The sender in the reply closes when their commit has ended.
+    /// These events came from the topic's mailbox, the Nostr relays at which messages wait for offline members. The
+    /// reply is a sender whose `closed()` resolves when their commit has ended.
     Mail {
         events: Vec<VerifiedEvent>,
         reply: oneshot::Sender<watch::Sender<()>>,
@@ -88,12 +93,16 @@ pub(super) struct Snapshot {
     pub(super) neighbours: Vec<(PeerId, Neighbour)>,
     /// By how many milliseconds the clocks of neighbours are ahead of ours.
     pub(super) clocks: BTreeMap<PeerId, i64>,
-    /// The latest time that has come both here and at a neighbour with the same set.
+    /// The present time by the slower of two clocks: this device's, and that of a neighbour with the same events.
+    /// `None` without such a neighbour.
     pub(super) confirmed_time: Option<UnixMs>,
+    /// For each member that once had the same events as this device: when that was, and whether it still holds.
     pub(super) evidence: BTreeMap<PeerId, (Agreement, Validity)>,
+    /// The fingerprint of the stored set of events, if the session has computed one.
     pub(super) summary: Option<SetSummary>,
     pub(super) counters: Counters,
     pub(super) flow: FlowView,
+    /// Set while a failure of the store, such as a full disk, keeps the session from fetching.
     pub(super) stalled: Option<StalledView>,
     pub(super) limits: Option<LimitsView>,
     pub(super) sources: Vec<SourceView>,
@@ -114,37 +123,37 @@ pub struct Posted {
 /// Why a post was not stored.
 #[derive(Debug, Error)]
 pub enum PostError {
-    /// There is nothing in it.
+    /// The message has no text and no file.
     #[error("an empty message is not sent")]
     Empty,
-    /// What it refers to is not in the topic.
+    /// The event to reply to, react to, edit or delete is not in the topic.
     #[error("there is no event {0} here")]
     NoEvent(EventId),
-    /// Its author has deleted it.
+    /// The post to edit has been deleted by its author.
     #[error("the message {0} was deleted")]
     Deleted(EventId),
-    /// The key holds nothing.
+    /// The key has no value.
     #[error("there is no entry '{0}' here")]
     NoEntry(EntryKey),
-    /// The key holds another write than was expected, or one where none was.
+    /// A conditional write failed. The id is that of the key's current write, or `None` if the key has no value.
     #[error("the entry '{0}' is not as expected")]
     Changed(EntryKey, Option<EventId>),
     /// Only the author of an event can edit or delete it.
     #[error("the event is somebody else's")]
     NotYours,
-    /// A reaction is a sign or a short word.
+    /// The reaction is not a single emoji or short word.
     #[error("a reaction is one sign or word of at most {REACTION_BYTES_MAX} bytes")]
     NoReaction,
-    /// It is larger than an event may be.
+    /// The event is larger than an event may be.
     #[error(transparent)]
     Shape(#[from] ShapeError),
     /// The topic's rules do not allow it.
     #[error(transparent)]
     Refused(#[from] AdmissionError),
-    /// This device is not in the private topic, or the user may not write this page or label.
+    /// This device is not a member of the private topic, or the user lacks the moderator's role that this event needs.
     #[error("you are not a member of this topic")]
     NotAMember,
-    /// The person is in the private topic, but not with this device.
+    /// The user is a member of the private topic, but this device of theirs was removed.
     #[error("this device was removed from the topic")]
     DeviceRemoved,
     /// This device waits to be let into the private topic.
@@ -168,35 +177,40 @@ pub struct TopicHandle {
     pub(super) keys: Arc<TopicKeys>,
     pub(super) commands: mpsc::Sender<Command>,
     pub(super) listeners: Weak<Listeners>,
+    /// Notified when the topic is used, which makes discovery search more often for a while.
     pub(super) attention: Arc<Notify>,
+    /// The time of the user's latest event in the topic, in Unix milliseconds.
     pub(super) last_own_at: Arc<AtomicU64>,
-    /// Held while entries or small copies are written, and while events are deleted or sent again.
+    /// Held while key-value entries or small copies of pictures are written, and while events are deleted or sent
+    /// again, so that these steps cannot interleave.
     pub(super) entry_writing: Arc<Mutex<()>>,
     pub(super) audience: Arc<Audience>,
     pub(crate) cache: Arc<TopicCache>,
-    /// Who belongs to a private topic.
+    /// The handle of the membership, in a private topic.
     pub(super) group: Option<GroupHandle>,
     pub(super) twin: Twin,
 }
 
-/// The other half of a topic.
+/// The link from a topic to its other half. Each variant is named after the half that it leads to.
 #[derive(Clone)]
 pub(super) enum Twin {
-    /// Of a plain or private topic: its circle topic, while one runs.
+    /// Held by every topic but a circle topic. It leads to the circle topic while one runs, and is empty otherwise.
     Circle(Arc<std::sync::Mutex<Weak<TopicHandle>>>),
-    /// Of a circle topic: its keeper, which has the plain topic.
+    /// Held by a circle topic. It leads to the keeper, which has the handle of the plain topic.
     Plain(Arc<Keeper>),
 }
 
 /// The state of a circle topic that its handles share. `circle::keeper` keeps it in step with the labels.
 pub(super) struct Keeper {
     pub(super) plain: TopicHandle,
+    /// The founders whom the user followed in this topic before the present one.
     pub(super) earlier_founders: Vec<AuthorId>,
-    /// The circle that the session follows.
+    /// The founder's page and people's roles, by which the session accepts events.
     pub(super) circle: watch::Sender<Arc<Circle>>,
-    /// The people whose events the circle topic holds; `None` until that record is read. Locked while events move.
+    /// The people whose events have been copied into the circle topic; `None` until that record is read. The lock is
+    /// held while events are copied or removed.
     pub(super) copied: Mutex<Option<CircleWriters>>,
-    /// Held while own labels or pages are written.
+    /// Held while the user's own labels or pages are written.
     pub(super) writing: Mutex<()>,
     /// Notified when a page or a label was stored.
     pub(super) labelled: Notify,
@@ -220,12 +234,12 @@ impl Keeper {
 }
 
 impl TopicHandle {
-    /// The roles and the page, if the topic has a founder.
+    /// People's roles and the founder's page, if the topic is moderated.
     pub fn circle(&self) -> Option<Arc<Circle>> {
         Some(self.circle_topic()?.keeper()?.circle())
     }
 
-    /// The circle topic, if the topic has a founder. It may be this one.
+    /// The circle topic, if the topic is moderated. Called on a circle topic, it returns that topic itself.
     pub fn circle_topic(&self) -> Option<TopicHandle> {
         match &self.twin {
             Twin::Plain(_) => Some(self.clone()),
@@ -236,7 +250,7 @@ impl TopicHandle {
         }
     }
 
-    /// The plain topic of a circle topic, and any other topic itself.
+    /// The plain topic of a circle topic. Called on any other topic, it returns that topic itself.
     pub fn plain_topic(&self) -> TopicHandle {
         self.keeper().map_or(self, |keeper| &keeper.plain).clone()
     }
@@ -249,7 +263,8 @@ impl TopicHandle {
         }
     }
 
-    /// The id of the half that holds an event, the circle topic's if both do.
+    /// The id of the half that holds an event. It is the circle topic's if that has the event, and otherwise the plain
+    /// topic's.
     pub(super) async fn half_with(&self, id: EventId) -> Result<TopicId, StoreError> {
         if let Some(circle) = self.circle_topic()
             && self
@@ -264,9 +279,11 @@ impl TopicHandle {
         Ok(self.keys.plain_id())
     }
 
-    /// The halves to which an own event is submitted. The circle topic comes first, so that it gets the event as an own
-    /// one, and not as one that the plain topic has handed over.
+    /// The halves to which one of the user's events is submitted. The circle topic comes first, so that it stores the
+    /// event as written on this device, and not as one that the plain topic has handed over.
     pub(super) fn halves_for(&self, event: &VerifiedEvent) -> Vec<TopicHandle> {
+        // `event.circle()` is set for pages and labels, which go only to the circle topic. Any other event goes to the
+        // plain topic, and also to the circle topic if that accepts it from the user.
         let is_for = |half: &TopicHandle| match half.keeper() {
             Some(keeper) => event.circle().is_some() || keeper.circle().takes(event),
             None => event.circle().is_none(),
@@ -283,7 +300,8 @@ impl TopicHandle {
         };
         events.retain(|event| circle.takes(event));
         if !events.is_empty() {
-            // This fails if the circle topic has ended. It copies the events if its founder is chosen again.
+            // This fails if the circle topic has ended. If the user follows its founder again, the events are copied
+            // then.
             let _ = topic.commands.send(Command::Hand { events, arrival }).await;
         }
     }

@@ -1,10 +1,11 @@
 //! Stores other members' requests for a new member key, which they send after one of their devices was stolen.
 //!
-//! A request arrives as an event in the private topic, and is copied into a local entry. The thief can sign as that
-//! member, so he could delete the event, but the copy stays.
+//! A *member key* gives one person's devices access to a private topic, so a stolen one must be replaced. The request
+//! arrives as an event in the topic, and is copied into a local entry, which stays on this device. The thief can sign
+//! as that member, so he could delete the event, but he cannot delete the copy.
 //!
-//! An admin confirms a request with safety words that they hear from the member. So this module must never derive or
-//! keep those words.
+//! An admin confirms a request by entering safety words that they hear from the member in person or by voice. That
+//! proves who sent it, so this module must never derive or keep those words.
 
 use kukuri_domain::{
     AuthorId, SignedEvent, TopicId, TopicKeys, UnixMs,
@@ -19,14 +20,16 @@ use crate::{
     ports::{EntryStore, RecordKey, StoreError},
 };
 
-/// The prefix of the keys, followed by `topic/person/event id`. Damage is an error, because a request may be the only
-/// sign of a theft.
+/// The prefix of the entries' keys, followed by `topic/person/event id`. Reading a damaged entry is an error, because a
+/// request may be the only sign of a theft.
 const REQUEST: RecordKey<SignedEvent> = record_key("key-request/");
 
-/// A request's event is about 1.5 KB. A larger one is padded, and would only fill the database.
+/// The largest event that is stored. A request is about 1.5 KB, so a larger one is padded and would only fill the
+/// database.
 const EVENT_BYTES_MAX: usize = 4_096;
 
-/// The events with the requests that came in a topic, open or not, the newest first.
+/// The requests that were received in a topic, from one `person` or from all, newest first. They include those that an
+/// admin has confirmed already.
 pub(crate) async fn list_received(
     store: &dyn EntryStore,
     topic: TopicId,
@@ -50,6 +53,7 @@ impl LocalEntries {
         let id = event.id();
         let _one_at_a_time = self.writing.lock().await;
         let now = self.clock.now().unix;
+        // Ignore a request that has expired, or that claims a longer life than a request may have.
         let latest = UnixMs(now.0 + KEY_REQUEST_MS + EVENT_FUTURE_MS_MAX);
         let until = event.member().until;
         let until = until.filter(|until| now < *until && *until <= latest);

@@ -1,7 +1,10 @@
 //! Leaves, stops and erases topics, and reads what is still stored of a private topic afterwards.
 //!
 //! Leaving keeps the topic's events and must never delete a key. Keys are deleted only when the user erases the topic,
-//! or moves its owner key into a file.
+//! or moves its *owner key*, with which it was founded, into a file.
+//!
+//! A private topic's *roster* is a snapshot of its members, computed from its membership log. After a leave, the task
+//! that keeps this log goes on running without the topic, until it has told a member (see `farewell`).
 
 use kukuri_domain::{TopicId, roster::OwnerKey};
 use kukuri_protocol::membership::Refused;
@@ -29,6 +32,7 @@ impl Engine {
         let Some(group) = group.filter(|group| group.standing() == Standing::In) else {
             return Ok(LeavePreview::default());
         };
+        // A direct message has no admins or owner to warn about.
         let talks = all_talks(ports.store.as_ref()).await?;
         if talks.iter().any(|talk| talk.topic == id) {
             return Ok(LeavePreview::default());
@@ -47,9 +51,10 @@ impl Engine {
         })
     }
 
-    /// Leaves a topic; its events and keys stay in the store. The node tells the members of a private one
-    /// in the background, also after a restart. A device that is not in writes no statement. Returns
-    /// whether the topic had been joined.
+    /// Leaves a topic, and returns whether it had been joined. Its events and keys stay in the store.
+    ///
+    /// The node tells the members of a private topic in the background, also after a restart. A device that is no
+    /// longer a member writes nothing to the membership log.
     ///
     /// # Errors
     /// [`StoreError`]; then it is still joined.
@@ -59,6 +64,7 @@ impl Engine {
         if book.joined_topic(id).await?.is_none() {
             return Ok(false);
         }
+        // Only a private topic has a `group`. A public one is simply taken off the list.
         let Some(stored) = book.group(id).await? else {
             book.leave(id).await?;
             self.end_topic(id).await;
@@ -79,8 +85,8 @@ impl Engine {
         Ok(true)
     }
 
-    /// Stops a private topic that a recreated one has replaced. Unlike leaving, it writes no statement, so the device
-    /// remains a member and the user can move back.
+    /// Stops a private topic that its owner has replaced by a new one after a theft. Unlike leaving, it writes nothing
+    /// to the membership log, so the device remains a member and the user can move back.
     ///
     /// # Errors
     /// [`StoreError`]; then it is still joined.
@@ -97,8 +103,8 @@ impl Engine {
         Ok(())
     }
 
-    /// Why a private topic is not joined. `None` if it is joined, erased or unknown, or if an earlier
-    /// release left it.
+    /// Why a private topic is not joined. `None` if it is joined, erased or unknown, or if the user left it with an
+    /// older version of kukuri, which recorded no reason.
     ///
     /// # Errors
     /// [`StoreError`].
@@ -110,11 +116,12 @@ impl Engine {
         Ok(Stopped::of(&book.group_records(id).await?))
     }
 
-    /// Deletes all that is stored of a topic that is not joined, or that this device is out of. Tells
-    /// nobody.
+    /// Deletes all that is stored of a topic that is not joined, or of which this device is no longer a member. The
+    /// members are not told.
     ///
     /// # Errors
-    /// [`Refused::AlreadyIn`] if it is joined and this device is not out; [`StoreError`].
+    /// [`Refused::AlreadyIn`] if the topic is joined and this device is a member or waits to become one;
+    /// [`StoreError`].
     pub async fn erase(&self, id: TopicId) -> Result<(), PrivateError> {
         let _one_at_a_time = self.inner.changing.lock().await;
         let book = &self.inner.ports.book;
@@ -171,11 +178,11 @@ impl Engine {
         Ok(rosters)
     }
 
-    /// The roster of a topic whose membership runs, also if it only tells of a leave.
+    /// The roster of a topic whose membership task runs, even if that runs only to tell the members of a leave.
     pub(crate) async fn running_roster(&self, id: TopicId) -> Option<Roster> {
         let joined = self.topic(&id).and_then(|topic| topic.group);
         let group = joined.or_else(|| Some(self.lock_farewells().get(&id)?.group.clone()))?;
-        // It may end at any moment.
+        // The task may end at any moment. The result is then `None`, as if it had not been running.
         group.roster().await.ok()
     }
 
@@ -201,7 +208,7 @@ impl Engine {
         Ok(membership.owner_key(self.inner.ports.clock.now()))
     }
 
-    /// Deletes the owner key of a topic that was left. The caller has kept it elsewhere.
+    /// Deletes the owner key of a topic that was left. The caller has saved the key elsewhere.
     ///
     /// # Errors
     /// [`Refused::AlreadyIn`] if the topic is joined again; [`StoreError`].
@@ -212,10 +219,12 @@ impl Engine {
         }
         let is_owner_key = |name: &GroupSecretName| *name == GroupSecretName::Owner;
         self.forget_secrets(id, is_owner_key).await?;
-        // A membership that still tells of the leave has the key in memory.
+        // A membership task that still tells the members of the leave has the key in memory. Restart it without the
+        // key.
         Ok(self.resume_farewell(id).await?)
     }
 
+    /// Deletes those stored keys of a private topic that `is_meant` accepts.
     pub(super) async fn forget_secrets(
         &self,
         id: TopicId,

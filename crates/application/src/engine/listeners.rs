@@ -1,8 +1,8 @@
 //! The subscribers of one topic.
 //!
-//! Their channel takes a megabyte, and a node may be in hundreds of topics that nobody looks at. So the channel exists
-//! only while somebody subscribes. A subscriber must never keep a topic from ending: when the topic is left, every
-//! subscription ends.
+//! Their channel takes a megabyte, and a node may be in hundreds of topics that have no subscriber. So the channel
+//! exists only while somebody subscribes. A subscriber must never keep a topic from ending: when the topic is left,
+//! every subscription ends.
 
 use std::sync::{Mutex, PoisonError};
 
@@ -10,7 +10,7 @@ use tokio::sync::broadcast;
 
 use crate::views::TopicEvent;
 
-/// Events that a subscriber may lag behind before it is told to read again.
+/// The number of events that a subscriber may fall behind. Beyond that it misses events, and is told to read again.
 const SUBSCRIBER_CAPACITY: usize = 4_096;
 
 #[derive(Debug, Default)]
@@ -34,7 +34,7 @@ impl Listeners {
         }
     }
 
-    /// Whether somebody listens.
+    /// Whether the topic has a subscriber. Drops the channel if it has none.
     pub(super) fn are_there(&self) -> bool {
         let mut channel = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let are_there = channel

@@ -1,10 +1,10 @@
-//! Local entries: a key-value store for small things that only this profile knows, such as received invites.
+//! Local entries: a key-value store for small things that stay on this device, such as received invites.
 //!
 //! They are stored as the entries of a topic that is on no network, so they need no table of their own. Unlike a record
-//! in the topic book, a local entry can expire. Both are named by a [`RecordKey`], so the same rule for
-//! [damage](RecordKey#damage) applies to both.
+//! in the topic book, the other place for small values, a local entry can expire. Both are named by a [`RecordKey`],
+//! which says what happens if the stored value is [damaged](RecordKey#damage).
 //!
-//! Each subject adds the methods for its entries in its own module. This module must never know one of those.
+//! Each feature adds the methods for its own entries in its own module. This module must never import one of those.
 
 use std::{
     collections::{BTreeMap, HashMap, HashSet},
@@ -24,17 +24,18 @@ use crate::ports::{
     Clock, EntryPage, EntryStore, EventStore, Identity, LOCAL_TOPIC, Origin, RecordKey, StoreError,
 };
 
-/// Entries that are read at once.
+/// The number of entries in one read from the store.
 const PAGE: u32 = 500;
 
-/// Writes the local entries of a profile that a node runs for.
+/// Writes the local entries. It needs a running node, because each entry is a signed event.
 pub(crate) struct LocalEntries {
     pub(super) store: Arc<dyn EventStore>,
     pub(super) identity: Arc<dyn Identity>,
     pub(super) clock: Arc<dyn Clock>,
-    /// Held from the read of an entry to its write.
+    /// Callers hold this from reading an entry until they have written it, so that no update is lost.
     pub(super) writing: Mutex<()>,
-    /// A cache of the people whom the user has answered in each topic, with the time at which it was read.
+    /// A cache of the people whom the user's recent posts in each topic reply to or mention, with the time at which it
+    /// was read. `requests` uses it to judge who sends an invite.
     pub(super) friends: Mutex<HashMap<TopicId, (UnixMs, HashSet<AuthorId>)>>,
 }
 
@@ -53,7 +54,8 @@ impl<'a> LocalReader<'a> {
         }
     }
 
-    /// Leaves out what the profile wrote while it had another identity.
+    /// Restricts the reader to entries signed by `author`. That leaves out those written while this device had another
+    /// account key.
     pub(crate) fn written_by(self, author: AuthorId) -> Self {
         Self {
             author: Some(author),
@@ -61,7 +63,7 @@ impl<'a> LocalReader<'a> {
         }
     }
 
-    /// The value of a key, unless it was deleted or has ended.
+    /// The value of a key, unless it was deleted or has expired.
     pub(crate) async fn get<T>(self, key: RecordKey<T>) -> Result<Option<T>, StoreError> {
         // Read a page of one entry, because only a page leaves out expired entries. The exact key sorts before all
         // longer keys with that prefix.
@@ -109,6 +111,7 @@ impl<'a> LocalReader<'a> {
                 }
                 last = Some(entry.key);
             }
+            // Stop after a short page, or if damaged keys kept this page from making progress.
             if page.len() < PAGE as usize || last <= after {
                 return Ok(values);
             }
@@ -161,8 +164,8 @@ impl LocalEntries {
         LocalReader::new(self.store.as_ref())
     }
 
-    /// Replaces an entry without reading it, or with `None` deletes it. It ends at `until`. The caller orders the
-    /// writes to one key.
+    /// Replaces an entry without reading it. A `value` of `None` deletes the entry, and `until` is when it expires. The
+    /// caller must make sure that two writes to one key do not overlap.
     pub(crate) async fn set<T>(
         &self,
         key: RecordKey<T>,
@@ -182,7 +185,8 @@ impl LocalEntries {
         stored.await.map(drop)
     }
 
-    /// Like [`set`](Self::set), for an entry with the text of a message or a draft: it erases the earlier versions.
+    /// Like [`set`](Self::set), but also erases the entry's earlier versions from the disk. It is for entries that hold
+    /// the text of a message or a draft.
     pub(crate) async fn overwrite<T>(
         &self,
         key: RecordKey<T>,
@@ -196,7 +200,7 @@ impl LocalEntries {
         Ok(())
     }
 
-    /// Erases the earlier versions of the entries under a prefix. No sync set needs them.
+    /// Erases the earlier versions of the entries under a prefix. That is safe, because local entries are never synced.
     pub(crate) async fn erase_replaced(&self, prefix: &str) -> Result<(), StoreError> {
         self.store
             .erase_replaced(LOCAL_TOPIC, prefix, UnixMs(u64::MAX))

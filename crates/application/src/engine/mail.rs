@@ -17,8 +17,8 @@ use super::{
 use crate::{ports::StoreError, views::TopicEvent};
 
 impl Engine {
-    /// Gives statements and secrets to the membership of a topic that is joined or was left. Returns the members
-    /// according to the updated log.
+    /// Gives statements of the membership log, and the topic's secrets, to a private topic that is joined or was left.
+    /// Returns the members according to the updated log.
     pub(crate) async fn take_statements(
         &self,
         id: TopicId,
@@ -37,6 +37,8 @@ impl Engine {
         if let Some(group) = self.topic(&id).and_then(|topic| topic.group) {
             return Ok(members_after(&group, command).await?);
         }
+        // The topic does not run. If the user left it, run its membership alone (*hidden*) to take the statements. Only
+        // one membership may run, so end the one that tells the members of the leave, and resume that afterwards.
         let _one_at_a_time = self.inner.changing.lock().await;
         if self.stopped(id).await? != Some(Stopped::Left) {
             return Err(GroupError::from(TopicClosed).into());
@@ -78,6 +80,7 @@ impl TopicHandle {
         let (reply, commits) = oneshot::channel();
         // A closed topic drops `reply`, and so fails below.
         let _ = self.commands.send(Command::Mail { events, reply }).await;
+        // The actor replies with a sender that closes when the commit of these events has ended.
         commits
             .await
             .map_err(|_| StoreError::Closed)?

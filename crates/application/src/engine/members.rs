@@ -1,7 +1,13 @@
 //! Turns a private topic's membership log into what users see: the members, the invites, the warnings and the history.
 //!
-//! The log speaks of keys: member keys, device keys, invite keys and the owner key. These pure functions find the
-//! person behind each key. They must never show somebody as a member who is not in the log's computed state.
+//! The log consists of signed *statements*, and speaks of keys, not of people:
+//! - A *member key* stands for one person's membership. It signs their `Join`, and adds their devices.
+//! - A *device key* belongs to one device. A device's access to the topic is called its *place*.
+//! - An *invite key* is named by an invite, and by each `Join` that uses it.
+//! - The *owner key* founded the topic, and names admins. Whoever has it can enter without an invite.
+//!
+//! These pure functions find the person behind each key. They must never show somebody as a member who is not in the
+//! log's computed state.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
@@ -20,27 +26,30 @@ use crate::{
     },
 };
 
-/// How long members are warned of a stranger or of an invite that several people used.
+/// How long the warning about a stranger, or about an invite that several people used, is shown.
 const WARNED_MS: u64 = 3 * 24 * 60 * 60_000;
 
 /// An index from the keys in the log to the people, devices and invites that they stand for.
 struct Keys<'a> {
     roster: &'a Roster,
+    /// The person behind each member key and device key, with the endpoint from which the key was first used.
     people: HashMap<SignerKey, (AuthorId, PeerId)>,
     devices: HashMap<DeviceId, PeerId>,
+    /// The statement that created each invite.
     invites: HashMap<InviteKey, EventId>,
     /// The people who have entered by the owner key.
     owners: BTreeSet<AuthorId>,
     /// The `Admin` statement that named the founder, with the founder's member key. `None` if the owner key was used to
     /// enter more than once, because the founder's entry cannot be told from the others.
     founding: Option<(EventId, SignerKey)>,
-    /// The statements that do not count.
+    /// The statements that have no effect, for example because their signer had no right to make them.
     void: BTreeSet<EventId>,
-    /// The member keys that are in, or were until a removal.
+    /// The member keys that were let in, including those that were removed later.
     admitted: HashSet<SignerKey>,
 }
 
 impl<'a> Keys<'a> {
+    /// Builds the index in one pass over the log.
     fn of(roster: &'a Roster) -> Self {
         let mut keys = Self {
             roster,
@@ -108,7 +117,7 @@ impl<'a> Keys<'a> {
         person.map(|(person, _)| AuthorView::from(*person))
     }
 
-    /// The people who came in by each invite, in the order of the log.
+    /// The people who joined with each invite, in the order of the log.
     fn newcomers(&self) -> HashMap<EventId, Vec<AuthorId>> {
         let mut newcomers: HashMap<EventId, Vec<AuthorId>> = HashMap::new();
         for statement in self.statements() {
@@ -135,6 +144,8 @@ pub fn members(roster: &Roster) -> MembersView {
     let keys = Keys::of(roster);
     let state = &roster.state;
     let mut members: BTreeMap<AuthorId, MemberView> = BTreeMap::new();
+    // Visit each statement that adds a device. If its signer is still a member, list the person, and list the device
+    // too if it still has access.
     for statement in keys.statements() {
         let (device, endpoint) = match statement.act() {
             Act::Join(join) => (join.claim.device, join.claim.endpoint),
@@ -161,6 +172,7 @@ pub fn members(roster: &Roster) -> MembersView {
                 since,
                 devices: Vec::new(),
             });
+            // A person may have several member keys. They get the highest role, which sorts first.
             shown.role = shown.role.min(role);
             let is_in = state.places.iter().any(|place| {
                 (place.member, place.device, place.endpoint) == (*key, device, endpoint)
@@ -192,8 +204,8 @@ pub fn members(roster: &Roster) -> MembersView {
     }
 }
 
-/// The people without a device who never chose to leave. Their devices have removed each other at the same time, as
-/// happens when one is with a thief.
+/// The people who have no device left although they never chose to leave. Two of their devices have removed each other
+/// at the same time, as happens when one of them is with a thief.
 fn list_locked_out(roster: &Roster, left: &[AuthorView]) -> Vec<AuthorView> {
     let Some(log) = roster.log.as_ref().filter(|_| !left.is_empty()) else {
         return Vec::new();
@@ -206,8 +218,8 @@ fn list_locked_out(roster: &Roster, left: &[AuthorView]) -> Vec<AuthorView> {
     left.iter().filter(is_locked_out).cloned().collect()
 }
 
-/// The people who have entered by the owner key, also if they are no longer in: the founder, and whoever came by the
-/// owner's file. The set only grows.
+/// The people who have entered with the owner key, even if they are no longer members: the founder, and whoever used a
+/// file with that key. The set only grows.
 pub(crate) fn owners(roster: &Roster) -> BTreeSet<AuthorId> {
     Keys::of(roster).owners
 }
@@ -255,8 +267,8 @@ pub(crate) fn access(roster: &Roster, person: AuthorId, endpoint: PeerId) -> Acc
     }
 }
 
-/// Warnings for a device that has come back from a backup or by the owner key, and is not yet accepted by all members.
-/// A topic without another person needs no answer.
+/// The warnings for a device that was restored from a backup or entered with the owner key, and that not all members
+/// accept yet. That nobody has answered is no warning in a topic without another person.
 fn warnings_of_loss(roster: &Roster) -> impl Iterator<Item = MemberWarning> {
     let unknown_to = roster
         .unknown_to
@@ -287,6 +299,8 @@ fn warnings(keys: &Keys<'_>) -> Vec<MemberWarning> {
             .any(|log| log.exceeding().contains(&SignerKey(key)))
     };
 
+    // Go through the present members' statements. Collect who has a key that wrote too many, and in `comers` who joined
+    // with each invite, and when.
     let mut over_quota: BTreeSet<AuthorId> = BTreeSet::new();
     let mut comers: BTreeMap<InviteKey, BTreeMap<AuthorId, UnixMs>> = BTreeMap::new();
     for statement in keys.statements().filter(|one| is_member(one.by())) {
@@ -327,7 +341,8 @@ fn warnings(keys: &Keys<'_>) -> Vec<MemberWarning> {
     over_quota.chain(reused).chain(stranger).collect()
 }
 
-/// Lists the valid invites, including closed ones. The caller fills in their labels and safety words.
+/// Lists the valid invites, including those that were withdrawn or have expired. The caller fills in their labels and
+/// safety words.
 pub fn invites(roster: &Roster) -> Vec<InviteView> {
     let keys = Keys::of(roster);
     let mut newcomers = keys.newcomers();
@@ -352,7 +367,7 @@ pub fn invites(roster: &Roster) -> Vec<InviteView> {
     keys.statements().filter_map(view).collect()
 }
 
-/// Everything that was written about who belongs to the topic.
+/// The history of the topic's membership, with one entry for each statement.
 pub fn log(roster: &Roster) -> LogView {
     let keys = Keys::of(roster);
     let used_up: HashSet<EventId> = invites(roster)
@@ -360,6 +375,7 @@ pub fn log(roster: &Roster) -> LogView {
         .filter(|invite| invite.used_by.len() >= if invite.once { 1 } else { INVITE_JOINS_MAX })
         .map(|invite| invite.id)
         .collect();
+    // The first statement is the founding, so its signer is the owner key.
     let owner = keys.statements().next().map(Statement::by);
     let entry = |statement: &Statement| {
         let what = match statement.act() {
@@ -389,6 +405,9 @@ pub fn log(roster: &Roster) -> LogView {
             Act::Epoch { .. } => LogWhat::NewSecret,
         };
         let by = keys.people.get(&statement.by());
+        // Flag each use of the owner key after the founding, so that members notice if somebody else has it. The
+        // founding itself, the naming of the founder as admin and the founder's own entry are expected, and not
+        // flagged. A `Join` without an invite was made with the owner key.
         let (naming, founder) = keys.founding.unzip();
         let is_owners = Some(statement.by()) == owner;
         let by_owner_key = match what {
@@ -415,8 +434,10 @@ pub fn log(roster: &Roster) -> LogView {
     LogView { log }
 }
 
-/// The last removal of each person who is out, and whether the device `own` was already in the topic at that time.
+/// The last removal of each person who is no longer a member, and whether the device `own` was already in the topic at
+/// that time.
 pub fn removals(roster: &Roster, own: PeerId) -> Vec<RemovalView> {
+    // `takings` are the statements that removed somebody.
     if roster.state.takings.is_empty() {
         return Vec::new();
     }

@@ -1,9 +1,12 @@
 //! Collects the presence of all private topics: who is online, active or typing, when they were last seen, and how far
 //! they have read.
 //!
-//! Each topic's presence task (`group::presence`) publishes here, and the use cases read the sum. The times and the
-//! read marks are stored in the topic book now and then. So are the user's choices whether to share typing and read
-//! marks. Neither may be sent or shown before those choices have been read.
+//! Each topic's presence task (`group::presence`) publishes here, and the use cases read the combined result. The times
+//! and the read marks are stored in the topic book now and then. So are the user's choices whether to share typing and
+//! read marks. Typing and read marks must not be sent or shown before those choices have been loaded.
+//!
+//! A device is *online* while it runs, and a person is *active* while they use kukuri. A *read mark* says up to which
+//! time one person, the reader, has read the posts of another, the author.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -21,7 +24,7 @@ use crate::{
     views::{Changed, NodeEvent, PersonPresence, PresenceView, ReadView, TypingView},
 };
 
-// These three are expendable: they are hints, and the members send new ones.
+// These three records are ignored if they are damaged. They are only hints, and the members send new ones.
 const LAST_SEEN: RecordKey<Vec<(TopicId, PersonDevice, UnixMs)>> =
     record_key("presence/last-seen").expendable();
 const LAST_ACTIVE: RecordKey<Vec<((TopicId, AuthorId), UnixMs)>> =
@@ -29,13 +32,13 @@ const LAST_ACTIVE: RecordKey<Vec<((TopicId, AuthorId), UnixMs)>> =
 const READ_MARKS: RecordKey<Vec<(MarkKey, UnixMs)>> =
     record_key("presence/read-marks").expendable();
 
-/// Present if the user has switched typing off.
+/// This record exists if the user has switched off the sharing of typing.
 const TYPING_OFF: RecordKey<()> = flag_key("presence/typing-off");
 
-/// Present if the user has switched read marks off.
+/// This record exists if the user has switched off the sharing of read marks.
 const READING_OFF: RecordKey<()> = flag_key("presence/reading-off");
 
-/// Least time between two writes of the times and marks while the node runs.
+/// The shortest time between two saves of the times and read marks while the node runs.
 pub(super) const SAVE_EVERY_MS: u64 = 5 * 60_000;
 
 /// The topic, the reader and the author of a read mark.
@@ -56,7 +59,7 @@ pub(super) struct TopicPresence {
     pub(super) typing: BTreeSet<AuthorId>,
 }
 
-/// What this device tells of its user.
+/// What this device tells the members about its user.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct Sharing {
     pub(super) typing: bool,
@@ -73,7 +76,8 @@ pub(crate) struct PresenceBoard {
     audience: Arc<Audience>,
     state: Mutex<State>,
     sharing: watch::Sender<Sharing>,
-    /// What the disk has of the times and marks, once the records are read. Locked during each write.
+    /// The records as they are on the disk, once they have been loaded, so that only changed ones are written. The lock
+    /// is held during each write.
     saved: OnceCell<tokio::sync::Mutex<Records>>,
 }
 
@@ -117,8 +121,10 @@ impl PresenceBoard {
     pub(crate) async fn view(&self) -> Result<PresenceView, StoreError> {
         self.load().await?;
         let now = self.clock.now().unix;
+        // A stored time may lie in the future if the clock was wrong. Such a time is not shown.
         let trusted = |at: UnixMs| Some(at).filter(|at| !at.is_ahead_of(now));
         let state = self.lock();
+        // Merge the topics: for each person, collect their online devices and the latest time that any was seen.
         let mut people: BTreeMap<AuthorId, (BTreeSet<PeerId>, Option<UnixMs>)> = BTreeMap::new();
         for ((_, device), at) in &state.last_seen {
             let (_, last_seen) = people.entry(device.person).or_default();
@@ -151,6 +157,7 @@ impl PresenceBoard {
             }
         });
         let sharing = *self.sharing.borrow();
+        // Show only how far others have read the user's posts, and only if the user shares read marks too.
         let read = state
             .marks
             .iter()
@@ -185,7 +192,8 @@ impl PresenceBoard {
             .collect()
     }
 
-    /// Records when devices were heard of through a topic's mailbox, by their own clocks.
+    /// Records as "last seen" the times at which devices wrote to the topic's mailbox on a Nostr relay. The times come
+    /// from the devices' own clocks, so those in the future are ignored.
     pub(crate) async fn record_heard(
         &self,
         topic: TopicId,
@@ -224,6 +232,7 @@ impl PresenceBoard {
             .await
     }
 
+    /// Stores one choice of sharing, and applies it. The record `key` exists while the choice is off.
     async fn switch(
         &self,
         key: RecordKey<()>,
@@ -262,8 +271,8 @@ impl PresenceBoard {
         marks.collect()
     }
 
-    /// Keeps the read marks that concern the user. Notifies the subscribers if somebody has read more of the user's
-    /// posts.
+    /// Keeps the read marks in which the user is the reader or the author. Notifies the subscribers if somebody has
+    /// read more of the user's posts.
     pub(super) fn publish_marks(&self, topic: TopicId, marks: impl Iterator<Item = ReadMark>) {
         let mut state = self.lock();
         let mut has_changed = false;
@@ -301,7 +310,7 @@ impl PresenceBoard {
         }
     }
 
-    /// Reads the records, unless that was done before.
+    /// Loads the stored times, read marks and choices, unless that was done before.
     pub(super) async fn load(&self) -> Result<&tokio::sync::Mutex<Records>, StoreError> {
         let read = async || {
             let records = self.book.list_records("presence/").await?;
@@ -326,7 +335,7 @@ impl PresenceBoard {
         self.saved.get_or_try_init(read).await
     }
 
-    /// Like [`save`](Self::save), unless another topic has just asked for it.
+    /// Like [`save`](Self::save), unless that was done within `SAVE_EVERY_MS`. Every topic's task calls this.
     pub(super) async fn save_if_due(&self) {
         let now_ms = self.clock.now().mono_ms;
         {

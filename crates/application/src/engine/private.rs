@@ -1,10 +1,13 @@
 //! Founds, enters and renames private topics, and starts them again when the node starts.
 //!
-//! A device can enter with an invite (`accept`), with the owner key (`reclaim`, `return_as_owner`), or through another
-//! device of the same person (`enter_with_keys`). Each way stores the topic under a name that is unique on this
-//! profile, and starts its membership (`group`) beside its actor.
+//! A device can enter with an invite (`accept`), with the *owner key* that founded the topic (`reclaim`,
+//! `return_as_owner`), or through another device of the same person (`enter_with_keys`). Each way stores the topic
+//! under a name that is unique on this device, and starts its membership (`group`) beside its actor.
 //!
-//! A command that fails is undone, but that must never delete a key that the profile had before.
+//! The membership keeps the *membership log*: the signed *statements*, such as invites and removals, from which every
+//! member computes who belongs. A person belongs through their *member key*, which gives their devices access.
+//!
+//! A command that fails is undone, but that must never delete a key that the device had before.
 
 use std::{
     collections::{BTreeMap, HashSet},
@@ -56,8 +59,8 @@ impl From<StoreError> for PrivateError {
 }
 
 impl Engine {
-    /// Founds a private topic whose owner this device is. When it returns `Ok`, the topic and its keys
-    /// are on the disk.
+    /// Founds a private topic, whose owner key stays on this device. When it returns `Ok`, the topic and its keys are
+    /// on the disk.
     ///
     /// # Errors
     /// [`PrivateError`]; then there is no topic.
@@ -93,8 +96,10 @@ impl Engine {
         }
     }
 
-    /// Asks the members of a private topic to let this device in. When it returns `Ok`, that is recorded,
-    /// and the node asks until somebody answers ([`GroupHandle::settled`]). A device that is in stays in.
+    /// Accepts an invite: asks the members of a private topic to let this device in.
+    ///
+    /// When it returns `Ok`, the request is stored, and the node repeats it until somebody answers
+    /// ([`GroupHandle::settled`]). A device that is already a member stays one.
     ///
     /// # Errors
     /// [`PrivateError`]; then nothing has changed.
@@ -116,8 +121,8 @@ impl Engine {
             .await
     }
 
-    /// Enters a private topic as an admin, with an owner key from a file. The node publishes a call for the members to
-    /// find, and asks the peers that the file names until one answers.
+    /// Enters a private topic as an admin, with an owner key from a file. The node publishes a signed *call* with its
+    /// endpoint, so that the members can find it, and asks the peers that the file names until one answers.
     ///
     /// # Errors
     /// [`PrivateError`]; then nothing has changed.
@@ -173,8 +178,8 @@ impl Engine {
         )?)
     }
 
-    /// Starts the topic if it does not run, and gives its membership the command `by`. If that fails, a topic that was
-    /// started for it is stopped again.
+    /// Starts the topic if it does not run, and gives its membership the command `by`, which says how to enter. If the
+    /// command fails, a topic that was started only for it is stopped again.
     async fn enter(
         &self,
         group: GroupId,
@@ -184,6 +189,7 @@ impl Engine {
         let _one_at_a_time = self.inner.changing.lock().await;
         let id = group.local_id();
         let name = self.choose_name(id, naming).await?;
+        // Only simulations switch this safeguard off, to check that they notice the lost keys.
         if !Safeguard::KeepKeysOnAccept.is_on() && matches!(by, Command::Accept(_)) {
             self.forget_secrets(id, |name| *name != GroupSecretName::Owner)
                 .await?;
@@ -192,6 +198,8 @@ impl Engine {
             command(&handle, by).await?;
             return Ok(handle);
         }
+        // The topic is not joined. If the user left it, end the task that tells the members so. `stopped` remembers why
+        // the topic did not run, so that a failure can restore that state.
         let stopped = self.close_farewell(id).await?;
         let stored = self.inner.ports.book.group(id).await?;
         let stopped = stopped.or(stored.is_none().then_some(Stopped::Out));
@@ -199,8 +207,8 @@ impl Engine {
             let stored = stored.unwrap_or_else(|| StoredGroup::new(group));
             let (membership, statements) = self.membership_of(stored)?;
             let mut joined = Some(self.recorded(id, name.clone()));
-            // The topic is normally recorded as joined with the membership's first change. If the device is already in
-            // or waiting, the command may change nothing, so record it now.
+            // The topic is normally recorded as joined with the membership's first change. If the device is already a
+            // member or waits to be let in, the command may change nothing, so record the topic now.
             let has_entered = matches!(membership.standing(), Standing::In | Standing::Waiting);
             if let Some(joined) = joined.take_if(|_| has_entered) {
                 self.record_joined(group, joined).await?;
@@ -210,7 +218,7 @@ impl Engine {
             command(&handle, by).await?;
             Ok::<_, PrivateError>(handle)
         };
-        // On the heap, since the caller's stack may be small.
+        // Box the large future, because the caller's stack may be small.
         let entered = Box::pin(entered).await;
         if entered.is_err()
             && let Err(error) = self.take_back_entering(group, stopped).await
@@ -220,8 +228,8 @@ impl Engine {
         entered
     }
 
-    /// Enters a private topic to which another device of this person has added this one, with the log
-    /// that it has given.
+    /// Enters a private topic to which another device of the user has added this one. `log` is the membership log that
+    /// the other device has sent.
     ///
     /// # Errors
     /// Those of [`enter_with_keys`](Self::enter_with_keys).
@@ -234,12 +242,13 @@ impl Engine {
         self.enter_with_keys(group, name, log, Vec::new()).await
     }
 
-    /// Takes statements and member keys from another device of this person, whether the topic runs, was
-    /// left or is new here. Skips a key that the log does not know as this person's. A topic that is not
-    /// joined is joined as `name` if this device is in afterwards.
+    /// Stores statements of the membership log and member keys that another device of the user has sent.
+    ///
+    /// The topic may be running, left or new on this device. A key is skipped unless the log lists it as the user's. A
+    /// topic that is not joined is joined as `name` if this device is a member afterwards.
     ///
     /// # Errors
-    /// [`Refused::NotAMember`] if the statements make no log; other [`PrivateError`]s.
+    /// [`Refused::NotAMember`] if the statements do not form a valid log; other [`PrivateError`]s.
     pub async fn enter_with_keys(
         &self,
         group: GroupId,
@@ -257,6 +266,8 @@ impl Engine {
         if self.inner.cancel.is_cancelled() {
             return Err(JoinError::Stopping.into());
         }
+        // The topic is not joined. Run only its membership to take the statements and keys, and then see whether they
+        // make this device a member. If not, go on telling the members of an earlier leave.
         self.close_farewell(id).await?;
         let stored = self.inner.ports.book.group(id).await?;
         let stored = stored.unwrap_or_else(|| StoredGroup::new(group));
@@ -303,8 +314,9 @@ impl Engine {
         begun.await.map(Some)
     }
 
-    /// Records as joined each topic that this device is in, unless it was left or stopped. A process may have ended
-    /// between storing a topic's keys and recording it. Returns the stored log and keys of every private topic.
+    /// Records as joined each private topic of which this device is a member, unless it was left or stopped. A process
+    /// may have ended between storing a topic's keys and recording it. Returns the stored log and keys of every private
+    /// topic.
     pub(super) async fn record_found_topics(
         &self,
     ) -> Result<BTreeMap<TopicId, StoredGroup>, StoreError> {
@@ -336,6 +348,8 @@ impl Engine {
         Ok(groups)
     }
 
+    /// Starts the membership and the actor of a private topic. `statements` is its stored log. `joined` is the row to
+    /// add to the topic book with the first change, or `None` if the book lists the topic already.
     async fn begin_private(
         &self,
         mut membership: Membership,
@@ -353,7 +367,8 @@ impl Engine {
         let ports = self.inner.ports.clone();
         let schedule = self.inner.schedule.clone();
         let (group, ends) = Group::new(membership, ports.clone(), schedule, statements, joined);
-        // Give the actor a network that follows the epochs, and the log's devices in place of remembered peers.
+        // Give the actor a network that always uses the topic's present secret, and let it find members among the
+        // devices in the membership log instead of the remembered peers.
         let mut sources = ports.sources;
         sources.retain(|source| source.kind() != SourceKind::Known);
         sources.push(ends.members);
@@ -363,12 +378,13 @@ impl Engine {
             ..ports
         };
         let group = Some((group, ends.link));
-        // On the heap, since the caller's stack may be small.
+        // Box the large future, because the caller's stack may be small.
         let begun = self.begin(ports, keys, ends.events, is_looked_at, group, None);
         Box::pin(begun).await
     }
 
-    /// Ends a topic whose founding failed. A later try of its membership may have stored it after all.
+    /// Stops a topic whose founding failed, and erases it. The membership retries a failed write, so the topic may have
+    /// been stored after all.
     async fn take_back_founding(&self, id: TopicId) {
         self.end_topic(id).await;
         let book = &self.inner.ports.book;
@@ -383,7 +399,8 @@ impl Engine {
         }
     }
 
-    /// Ends a topic that was started for a command that failed. Deletes nothing.
+    /// Stops a topic that was started for a command that failed, and restores the record of why it is `stopped`.
+    /// Deletes nothing.
     async fn take_back_entering(
         &self,
         group: GroupId,
@@ -398,6 +415,7 @@ impl Engine {
         self.resume_farewell(id).await
     }
 
+    /// Rebuilds the membership's state machine from the stored log and keys. Also returns the log's statements.
     pub(super) fn membership_of(
         &self,
         stored: StoredGroup,
@@ -407,6 +425,7 @@ impl Engine {
         Ok((membership.ok_or_else(damaged)?, statements))
     }
 
+    /// The topic book's row for a private topic that is joined now.
     fn recorded(&self, id: TopicId, name: TopicName) -> JoinedTopic {
         JoinedTopic {
             id,
@@ -442,6 +461,8 @@ async fn command(handle: &TopicHandle, command: Command) -> Result<(), GroupErro
     group_of(handle)?.command(command).await.map(drop)
 }
 
+/// Gives a membership the log and the member keys from another device of the user. Skips keys that it rejects as
+/// belonging elsewhere.
 async fn take_from_device(
     group: &GroupHandle,
     log: Vec<VerifiedEvent>,
@@ -463,6 +484,7 @@ pub(super) fn damaged() -> StoreError {
     StoreError::Other("the log of a private topic does not fit together".into())
 }
 
+/// The three ids by which the membership knows this device: its person, its device key and its network endpoint.
 pub(super) fn me(ports: &Ports) -> Me {
     Me {
         person: ports.identity.author(),
@@ -471,6 +493,7 @@ pub(super) fn me(ports: &Ports) -> Me {
     }
 }
 
+/// Whether a member key is stored for the topic. The log may still say that the key was removed.
 fn is_member(group: &StoredGroup) -> bool {
     let mut names = group.secrets.iter().map(|secret| secret.name);
     names.any(|name| matches!(name, GroupSecretName::Member(_)))

@@ -1,18 +1,19 @@
-//! Chooses the time of own events of which only the latest counts: profiles, photos, and a moderator's labels and page.
+//! Chooses the time of those events of the user of which only the latest counts: their profile, a profile photo or a
+//! topic's photo, and the labels and the page with which they moderate a public topic.
 //!
-//! The difficulty is an earlier event that was written while the clock was ahead. Members refuse it now, but accept it
-//! when its time has come, and then it would win. So its replacement is written twice: once with the present time, to
-//! take effect now, and once just after the early event, to win later too.
+//! The difficulty is a previous event that a wrong clock has dated in the future (`early` in the code). Members refuse
+//! it now, but accept it when its time has come, and then it would win. So its replacement is written twice: once with
+//! the present time, to take effect now, and once just after the future-dated event, to win later too.
 //!
-//! An early event must never be deleted, because it may be today's clock that is wrong. It may be *repeated* with the
-//! present time, but only once: a second copy would overrule what somebody else has decided since the first.
+//! A future-dated event must never be deleted, because it may be today's clock that is wrong. It may be *repeated* with
+//! the present time, but only once: a second copy would overrule what somebody else has decided since the first.
 
 use kukuri_domain::{EventOrder, UnixMs, event::Draft};
 
 use super::{PostError, Posted, TopicHandle};
 use crate::ports::{RecordKey, StoreError};
 
-/// The record that an event which is dated ahead has been repeated with the present time.
+/// The key of the record which says that a future-dated event has been repeated with the present time.
 fn repeated_record(event: EventOrder) -> RecordKey<()> {
     let name = format!("repeated/{}", event.id);
     RecordKey::new(name.into(), |()| vec![1], |_| Some(()))
@@ -21,8 +22,8 @@ fn repeated_record(event: EventOrder) -> RecordKey<()> {
 impl TopicHandle {
     /// Publishes an event that replaces those with the times `replaced`, and returns the last event that it publishes.
     ///
-    /// The event is dated at `earliest`, or just after those of the times that do not lie ahead. If one does lie ahead,
-    /// a second event is published that follows them all.
+    /// The event is dated at `earliest` or just after the replaced events, whichever is later, leaving out those that
+    /// are dated in the future. If there is such an event, a second one is published that is dated after them all.
     pub(super) async fn publish_replacing(
         &self,
         earliest: UnixMs,
@@ -51,7 +52,7 @@ impl TopicHandle {
         Ok(())
     }
 
-    /// Records that an event which is dated ahead needs no further copy. Does nothing for any other event.
+    /// Records that a future-dated event needs no further copy. Does nothing for any other event.
     pub(super) async fn record_repeated(&self, event: EventOrder) -> Result<(), StoreError> {
         if !event.at().is_ahead_of(self.ports.clock.now().unix) {
             return Ok(());
@@ -60,14 +61,15 @@ impl TopicHandle {
         self.ports.book.set_record(key, Some(&())).await
     }
 
-    /// `earliest`, or just after those of these times that do not lie ahead.
+    /// The time for an event that replaces those with these `times`: no earlier than `earliest`, and later than each of
+    /// the times that is not in the future.
     pub(crate) fn present_after(&self, earliest: UnixMs, times: &[UnixMs]) -> UnixMs {
         let now = self.ports.clock.now().unix;
         let trusted = times.iter().filter(|at| !at.is_ahead_of(now));
         let at = trusted.fold(earliest, |at, earlier| at.max(UnixMs(earlier.0 + 1)));
         if times.iter().any(|at| at.is_ahead_of(now)) {
-            // The event that lies ahead hides this author's last one with a true time, so `times` may lack that one.
-            // The author's next own time is later than it.
+            // The future-dated event has replaced the user's last correctly dated one, so `times` may lack that one.
+            // `next_own_time` is later than it.
             at.max(self.next_own_time())
         } else {
             at

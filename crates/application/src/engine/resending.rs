@@ -1,4 +1,4 @@
-//! Sends own events again, with the present time, that were written while the clock was ahead.
+//! Sends the user's events again, with the present time, if a wrong clock has dated them in the future ("ahead").
 //!
 //! Members refuse such events until their time has come. It may also be today's clock that is wrong, so this must
 //! happen only when the user asks for it, and an event is removed only after its copy is stored.
@@ -18,7 +18,7 @@ use crate::{
 };
 
 impl TopicHandle {
-    /// How many own events [`resend`](Self::resend) would replace.
+    /// The number of the user's events that [`resend`](Self::resend) would replace.
     pub(crate) async fn count_dated_ahead(&self) -> Result<u64, StoreError> {
         let summary = self
             .ports
@@ -27,12 +27,13 @@ impl TopicHandle {
         Ok(summary.await?.dated_ahead)
     }
 
-    /// Replaces the own posts, edits, reactions and deletions that are dated ahead by copies with today's time.
-    /// Returns the number of copies. What was deleted meanwhile gets none.
+    /// Replaces the user's future-dated posts, edits, reactions and deletions by copies with the present time. Returns
+    /// the number of copies. An event that was deleted meanwhile gets no copy.
     pub(crate) async fn resend(&self) -> Result<u64, PostError> {
         let _one_at_a_time = self.entry_writing.lock().await;
         let now = self.ports.clock.now().unix;
-        // If the members' clocks show that this one is behind, judge by their time what is dated ahead.
+        // If the members' clocks show that this machine's is behind, use their time to judge which events are in the
+        // future.
         let present = self.clock_view(&self.snapshot(false).await?).present(now);
         let mut copies = BTreeMap::new();
         loop {
@@ -46,6 +47,7 @@ impl TopicHandle {
             let copied = self
                 .publish_copies(events, &mut copies, &mut replaced)
                 .await;
+            // Remove the originals that have a copy, even if copying the others has failed.
             self.withdraw(replaced).await?;
             copied?;
         }
@@ -59,6 +61,7 @@ impl TopicHandle {
         copies: &mut BTreeMap<EventId, EventId>,
         replaced: &mut Vec<SignedEvent>,
     ) -> Result<(), PostError> {
+        // A *small copy* is a separate event with a reduced version of a picture in a post.
         let mut small_copies = Vec::new();
         for event in &events {
             small_copies.push(self.list_small_copies(event).await?);
@@ -114,6 +117,8 @@ impl TopicHandle {
         }
     }
 
+    /// Removes these events from the store, as if they had never been written, and tells the actors and the
+    /// subscribers. A moderated topic stores events in two places, its circle topic and its plain topic.
     async fn withdraw(&self, events: Vec<SignedEvent>) -> Result<(), PostError> {
         let ids = Vec::from_iter(events.iter().map(SignedEvent::id));
         for half in self.circle_topic().into_iter().chain([self.plain_topic()]) {
@@ -132,7 +137,7 @@ impl TopicHandle {
 }
 
 /// The events that need no copy: those that one of `events` deletes, and deletions whose targets are all among
-/// `events`. No member has accepted either.
+/// `events`. No member has accepted these future-dated events, so nobody needs to see them or their deletion.
 fn never_to_be_seen(events: &[SignedEvent]) -> BTreeSet<EventId> {
     let ids = BTreeSet::from_iter(events.iter().map(SignedEvent::id));
     let mut unwanted = BTreeSet::new();

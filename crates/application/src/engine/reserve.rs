@@ -1,7 +1,7 @@
 //! The disk space that must stay free, which the setting `storage.disk_free_min` gives.
 //!
-//! Only the user's own posts and private topics may use it. Files may not, and neither may what other people write in
-//! public topics.
+//! Once the free space is down to this reserve, only the user's own posts and the events of private topics are still
+//! stored. Files are not, and neither is what other people write in public topics.
 
 use std::sync::Arc;
 
@@ -23,7 +23,8 @@ impl DiskReserve {
         Self { disk, bytes }
     }
 
-    /// Fails if so many more bytes would leave less than the reserve.
+    /// Fails if writing `bytes` more would leave less free space than the reserve. Succeeds if the free space is
+    /// unknown.
     pub(crate) async fn check(&self, bytes: u64) -> Result<(), Failure> {
         match self.disk.free_bytes().await {
             Some(free) if free < bytes.saturating_add(self.bytes) => {

@@ -1,7 +1,8 @@
 //! The keys in a topic's key-value store under which kukuri keeps facts about the topic itself.
 //!
-//! They hold its spelling, a proposed mailbox, its timer, and the links between a recreated topic and the old one.
-//! Lists of entries and the events for subscribers leave them out.
+//! They hold the spelling of its name, a proposal for a mailbox, its timer for disappearing messages, and the links
+//! between two topics if the owner has replaced one by the other after a theft. Lists of entries and the events for
+//! subscribers leave them out.
 
 use kukuri_domain::{EntryKey, mailbox::PROPOSAL_KEY, timer::TIMER_KEY};
 
@@ -11,7 +12,7 @@ use super::topic_names::SPELLING_KEY;
 pub(crate) const OFFER_KEY: &str = ".kukuri/replaces";
 
 /// The key that tells the members of the old topic that it was replaced. Any write to it counts, even a deletion, so
-/// that the thief cannot withdraw the notice.
+/// that the thief, who can still write in the old topic, cannot take the warning back.
 pub(crate) const NOTICE_KEY: &str = ".kukuri/replaced";
 
 /// Whether a write to this key changes the view of its topic.

@@ -1,8 +1,12 @@
 //! A snapshot of who belongs to a private topic, and of this device's standing in it.
 //!
 //! The use cases read it to list members, and to decide what is left to do after a leave or a lost device. It comes
-//! from the running membership, or from the stored log if the topic does not run. A device that is in the topic is said
-//! to have a *place*.
+//! from the running membership, or from the stored log if the topic does not run.
+//!
+//! The *membership log* consists of signed *statements*, such as invites and removals. Each person belongs through a
+//! *member key*, which gives their devices access, and such an access is called a *place*. The *owner key* founded the
+//! topic, and its holder can *return*: enter again with a new member key. A statement is *heard* once a device of
+//! another person has received it.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -25,17 +29,18 @@ pub struct Roster {
     pub log: Option<Log>,
     /// The members, devices and epochs that follow from the log.
     pub state: State,
-    /// The standing of this device.
+    /// Whether this device is a member, waits to be let in, or is not a member, and why not.
     pub standing: Standing,
-    /// Whether this device is in. It may check another ticket meanwhile, and then stands as waiting.
+    /// Whether this device is a member. `standing` can be `Waiting` at the same time, while the device tries another
+    /// invite.
     pub is_in: bool,
     /// Whether this device has the user's member key, with which it can add and remove their devices.
     pub has_member_key: bool,
-    /// All member keys on this device, also those that are out or have left.
+    /// All member keys that are stored on this device, including those that were removed or have left.
     pub member_keys: Vec<MemberKey>,
     /// Whether the owner key is on this device.
     pub has_owner_key: bool,
-    /// Whether the owner has returned here, and the old member keys are still to be removed.
+    /// Whether the owner has entered again on this device, and has yet to remove their old member keys.
     pub is_returning: bool,
     /// The request of this device for a new member key, while it waits for an admin.
     pub key_request: Option<KeyRequest>,
@@ -43,27 +48,27 @@ pub struct Roster {
     pub is_heard: bool,
     /// This device's statements that no other person has heard of yet.
     pub unheard: BTreeSet<EventId>,
-    /// Who has heard of this person's lost devices.
+    /// Which devices are known to have heard that this person lost a device.
     pub witnessed: Witnessed,
     /// Whether a statement is still unheard, and the topic has another person who could hear it.
     pub is_pending: bool,
     /// Another device of this person that has all unheard statements.
     pub heard_by_own_device: Option<PeerId>,
-    /// Whether this device has compared logs with a member since the start.
+    /// Whether this device has compared logs with a member since the topic started.
     pub has_compared: bool,
     /// Whether no device has answered since this one was restored from a backup, or entered with the owner key's file.
     pub is_unanswered: bool,
-    /// Whether the owner's return waits for an answer, although the log names no other person.
+    /// Whether the owner's return waits for a device to answer, although the log names no other person.
     pub waits_alone: bool,
     /// The people whose devices refuse this one because their log does not have it yet.
     pub unknown_to: BTreeSet<AuthorId>,
     /// When each statement was written, by the clock of its author.
     pub written_at: HashMap<EventId, UnixMs>,
-    /// When a device was last heard of since the start.
+    /// When each device was last in contact since the topic started.
     pub seen_at: BTreeMap<PeerId, UnixMs>,
-    /// When a device was first met under the present secret, since the start.
+    /// When each device was first seen to have the topic's present secret, since the topic started.
     pub secret_since: BTreeMap<PeerId, UnixMs>,
-    /// The last neighbour that was no member, and when this device noticed it.
+    /// The last neighbour that had the topic's secret without being a member, and when this device noticed it.
     pub stranger: Option<(PeerId, UnixMs)>,
     /// The time of the snapshot.
     pub at: UnixMs,
@@ -101,10 +106,12 @@ impl Default for Roster {
 }
 
 impl Roster {
-    /// What the stored statements and keys say, without regard to any device. `None` if they make no log.
+    /// The members according to the stored statements and keys. The fields about this device's standing keep their
+    /// defaults. `None` if the statements do not form a valid log.
     pub fn stored(stored: StoredGroup, at: UnixMs) -> Option<Self> {
         let mut events = stored.statements;
-        // The founding statement must come first. A newcomer on an earlier release stored its own `Join` before it.
+        // The founding statement, whose id is the group's, must come first. An older version of kukuri stored a
+        // newcomer's own `Join` before it.
         events.sort_by_key(|event| event.id().0 != stored.group.0);
         let written_at = written_at(&events);
         let statements = events
@@ -128,6 +135,8 @@ impl Roster {
         // This membership is only read, so it needs no random seed.
         let membership = Membership::stored(me, stored, &SecretBytes::new([0; 32]))?;
         let mut roster = Self::of(&membership, me.person, &statements, at);
+        // The user has left, but no node has written that to the log yet. Show the topic as left, and the leave as
+        // unheard.
         if is_due {
             if roster.is_in {
                 (roster.is_heard, roster.heard_by_own_device) = (false, None);
@@ -138,8 +147,8 @@ impl Roster {
         Some(roster)
     }
 
-    /// Like [`of_stored`](Self::of_stored), for a caller without the profile's keys. The log tells which
-    /// device has the `endpoint`.
+    /// Like [`of_stored`](Self::of_stored), for a caller that has not unlocked the keys and so does not know the
+    /// device's key. It looks that key up in the log by the `endpoint`.
     pub(crate) fn of_locked(
         person: AuthorId,
         endpoint: PeerId,
@@ -165,7 +174,7 @@ impl Roster {
         Self::of_stored(me, stored, at)
     }
 
-    /// What a membership knows. `statements` are those on the disk.
+    /// Takes a snapshot of a membership. `statements` are those on the disk.
     pub(super) fn of(
         membership: &Membership,
         person: AuthorId,
@@ -195,7 +204,7 @@ impl Roster {
             roster.heard_by_own_device = unheard.own_devices.first().copied();
             roster.unheard = unheard.statements.into_iter().collect();
         }
-        // An owner who has returned with the owner key has yet to remove the old member keys, so that is unheard.
+        // An owner who has returned has yet to remove their old member keys. That counts as an unheard change.
         if membership.is_returning() {
             (roster.is_heard, roster.heard_by_own_device) = (false, None);
             roster.is_pending = roster.has_others(person);
@@ -204,17 +213,17 @@ impl Roster {
         roster
     }
 
-    /// Whether this device is neither in nor waits to be let in.
+    /// Whether this device is not a member, and does not wait to be let in either.
     pub fn is_out(&self) -> bool {
         !self.is_in && self.standing != Standing::Waiting
     }
 
-    /// Whether a device of another person has a place.
+    /// Whether anybody other than `person` has a device in the topic.
     pub fn has_others(&self, person: AuthorId) -> bool {
         self.state.places_of(person).count() < self.state.places.len()
     }
 
-    /// The people who have a place.
+    /// The people who have a device in the topic.
     pub fn people(&self) -> BTreeSet<AuthorId> {
         let places = self.state.places.iter();
         let members = places.filter_map(|place| self.state.members.get(&place.member));
@@ -223,7 +232,7 @@ impl Roster {
             .collect()
     }
 
-    /// The people who have a place, apart from `person`.
+    /// The people who have a device in the topic, apart from `person`.
     pub fn others(&self, person: AuthorId) -> BTreeSet<AuthorId> {
         let mut people = self.people();
         people.remove(&person);
@@ -232,8 +241,8 @@ impl Roster {
 
     /// The member keys that entered with the owner key, each with the `Admin` statement that names it.
     ///
-    /// Such a statement builds on nothing but the founding. The founder's key is among them, but it cannot be told from
-    /// the others: only the stated times differ, and a thief can choose his.
+    /// Such a statement has the founding as its only ancestor in the log. The founder's own key is among them, but it
+    /// cannot be told from the others: only the stated times differ, and a thief with the owner key can state any time.
     pub(crate) fn owner_entries(&self) -> Vec<(&Statement, MemberKey)> {
         let Some(log) = &self.log else {
             return Vec::new();

@@ -13,7 +13,7 @@ use crate::ports::Clock;
 
 #[derive(Debug, Default)]
 pub(crate) struct SecondClock {
-    /// The last agreement, with the earlier of the two wall times.
+    /// When a second clock last agreed with this machine's. The wall time is the earlier of the two.
     last: Mutex<Option<Now>>,
     caught_up: Notify,
 }
@@ -33,7 +33,7 @@ impl SecondClock {
         }
     }
 
-    /// A time that has passed by both clocks. `None` if no second clock has agreed since the start.
+    /// The latest time that has passed by both clocks. `None` if no second clock has agreed since the node started.
     pub(crate) fn agreed_now(&self, clock: &dyn Clock) -> Option<UnixMs> {
         let now = clock.now();
         if clock.is_synchronised() == Some(true) {
@@ -52,7 +52,7 @@ impl SecondClock {
     }
 }
 
-/// Whether two clocks are near enough to take each other's events.
+/// Whether two clocks are close enough for their nodes to accept each other's events.
 fn agree(one: UnixMs, other: UnixMs) -> bool {
     one.0.abs_diff(other.0) <= EVENT_FUTURE_MS_MAX
 }

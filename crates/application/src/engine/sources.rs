@@ -13,7 +13,7 @@ use crate::ports::{
     Announced, Announcement, Candidate, CandidateStream, PeerSource, Query, SourceError, TopicBook,
 };
 
-/// Remembered peers that are tried in one search.
+/// The most remembered peers that one search returns.
 const KNOWN_PEERS_MAX: u32 = 16;
 
 /// Peers that were members of the topic before, best first, from the topic book.
@@ -43,8 +43,8 @@ impl PeerSource for KnownPeersSource {
         let load = async move {
             let mut known = book.known_peers(query.topic.id, KNOWN_PEERS_MAX).await;
             if query.topic.founder().is_some() && known.as_ref().is_ok_and(Vec::is_empty) {
-                // A new circle topic has no peers of its own yet. Try those of its plain topic, who may follow the same
-                // founder.
+                // This is the circle topic of a moderated topic, and it has no peers of its own yet. Try those of the
+                // ordinary (*plain*) topic, who may follow the same founder.
                 known = book
                     .known_peers(query.topic.plain_id(), KNOWN_PEERS_MAX)
                     .await;

@@ -18,16 +18,18 @@ const LEAVE_DUE: &str = "engine/leave-due";
 /// Why a private topic that is stored is not joined.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Stopped {
-    /// The user left it while this device was in. That holds for all their devices.
+    /// The user left it while this device was a member. That ends the membership of all their devices.
     Left,
-    /// It stopped on this device only.
+    /// It was stopped on this device only, for example because the device had already been removed.
     Out,
-    /// The user has moved to the recreated topic. This device remains a member here, so that they can move back.
+    /// The owner has replaced the topic after a theft, and the user has moved to the new one. This device remains a
+    /// member of the old one, so that they can move back.
     Moved,
 }
 
 impl Stopped {
-    /// Reads the reason from the records of a topic that is not joined. `None` if an earlier release left it.
+    /// Reads the reason from the records of a topic that is not joined. `None` if it was left with an older version of
+    /// kukuri, which recorded no reason.
     pub fn of(records: &Records) -> Option<Self> {
         let value = records.get(STOPPED)?;
         let mut known = [Self::Left, Self::Moved].into_iter();
@@ -43,7 +45,8 @@ impl Stopped {
     }
 }
 
-/// Takes a private topic out of the joined ones. A node then writes the leave to the log.
+/// Removes a private topic from the joined ones, and records that a node has yet to write the leave to the log. `is_in`
+/// says whether this device was a member.
 pub(crate) async fn record_leave(
     book: &dyn TopicBook,
     group: GroupId,
@@ -64,7 +67,7 @@ pub(super) fn stop(group: GroupId, why: Option<Stopped>) -> GroupChange {
     }
 }
 
-/// Makes `change` join its topic as well.
+/// Extends `change` so that it also lists the topic as joined, and clears the records of this module.
 pub(super) fn join_with(change: &mut GroupChange, topic: JoinedTopic) {
     change.records.extend(records(None));
     change.book = Some(BookChange::Join(topic));
@@ -82,6 +85,7 @@ pub(super) fn leave_done(group: GroupId) -> GroupChange {
     }
 }
 
+/// The changes that record `why` the topic is stopped, or clear that with `None`. They always clear a due leave.
 fn records(why: Option<Stopped>) -> RecordChanges {
     let why = why.map(|why| why.value().to_vec());
     [(STOPPED.into(), why), (LEAVE_DUE.into(), None)].into()

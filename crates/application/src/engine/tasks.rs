@@ -1,7 +1,8 @@
 //! The tasks that a topic's actor spawns, so that it never waits for the network or the disk itself.
 //!
-//! Each task calls a port, with a timeout where a peer is involved, and returns a [`Done`], which the actor passes to
-//! the session, to discovery or to the listeners. A task must never decide anything about a protocol.
+//! Each task calls a port, with a timeout where a peer is involved, and returns a [`Done`]. The actor passes that to
+//! the *session* (the state machine that exchanges events), to *discovery* (the one that finds members) or to the local
+//! subscribers. A task must never decide anything about a protocol.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -53,28 +54,33 @@ const PARTNERS_MAX: u32 = 64;
 
 /// What a task of the topic ends with.
 pub(super) enum Done {
+    /// An input for the session.
     Session(session::Input),
+    /// The results of one batch of signature checks, as inputs for the session.
     Verified(Vec<session::Input>),
     Discovery {
-        /// How often the topic's keys had changed when the task began. The actor ignores a result under old keys.
+        /// The number of times that the topic's keys had changed when the task began. The actor ignores the result if
+        /// they have changed since.
         round: u64,
         input: discovery::Input,
     },
+    /// A commit has ended, with or without success.
     Stored {
         commit: session::CommitToken,
         events: usize,
-        /// The book's revision when the commit began.
+        /// The topic book's revision when the commit began. A cache of `own_writes` is valid only while it stays the
+        /// same.
         revision: Option<u64>,
         /// The events, if they were written on this device.
         own_writes: Vec<VerifiedEvent>,
         outcome: Result<Vec<Commit>, StoreError>,
     },
-    /// Events of others were not stored, because the disk is below its reserve.
+    /// Other people's events were not stored, because the disk has less free space than the node must keep.
     BelowReserve {
         commit: session::CommitToken,
         events: usize,
     },
-    /// The topic is joined anew; without a link the network is closed.
+    /// The topic was left and joined again on the network. `None` means that the network is closed.
     Rejoined(Option<TopicLink>),
     /// Events for the topic's listeners.
     Tell(Vec<TopicEvent>),
@@ -83,12 +89,13 @@ pub(super) enum Done {
     Nothing,
 }
 
-/// What is handed to gossip, in order.
+/// An outgoing gossip message, either for all members or only for the neighbours.
 pub(super) enum Outgoing {
     All(Bytes),
     Neighbours(Bytes),
 }
 
+/// Sends the queued gossip messages one after the other, so that they keep their order.
 pub(super) async fn send_in_order(
     ports: Ports,
     keys: Arc<TopicKeys>,
@@ -110,6 +117,7 @@ pub(super) async fn send_in_order(
     }
 }
 
+/// Asks one source for members, and sends each peer that it finds to `found`. Returns how the search ended.
 pub(super) async fn search(
     source: Arc<dyn PeerSource>,
     query: Query,
@@ -117,6 +125,7 @@ pub(super) async fn search(
     found: mpsc::Sender<(SourceKind, Candidate)>,
 ) -> discovery::Input {
     let kind = source.kind();
+    // A source with a queue applies the timeout itself, so that the wait in its queue does not count.
     let timeout_ms = timeout_ms.filter(|_| !source.queues());
     let run = async {
         let mut candidates = source.find(query);
@@ -150,6 +159,7 @@ pub(super) fn failure(error: SourceError) -> SourceFailure {
     }
 }
 
+/// Sends a request to a peer. The session gets the answer, or `None` if the exchange failed.
 pub(super) async fn request_sync(
     ports: Ports,
     keys: Arc<TopicKeys>,
@@ -183,6 +193,7 @@ pub(super) async fn ask_author(
     audience: Arc<Audience>,
     peer: PeerId,
 ) -> Done {
+    // A peer can be a neighbour in several topics. They take turns, so that the first answer serves them all.
     let _turn = audience.turn_to_ask(peer).await;
     if let Some(author) = audience.author_of(peer) {
         return Done::Tell(vec![TopicEvent::PeerAuthor { peer, author }]);
@@ -194,7 +205,7 @@ pub(super) async fn ask_author(
             .request_sync(keys.swarm, peer, SyncRequest::Author, now);
         let answer = match timeout(CALL_TIMEOUT, called).await {
             Ok(Ok(answer)) => answer,
-            // It may be busy, or the connection may be a moment old.
+            // The peer may be busy, or the connection may be too new for it to accept the request.
             Ok(Err(NetworkError::Unreachable { .. } | NetworkError::Refused { .. })) | Err(_) => {
                 sleep(pause).await;
                 continue;
@@ -221,8 +232,8 @@ pub(super) async fn ask_author(
 
 /// Answers a member's request from the store.
 ///
-/// `may_talk` is `false` while own posts must not go out in a private topic. If such posts wait in the store, requests
-/// that would reveal them get no answer.
+/// `may_talk` is `false` while a private topic has no secret that is safe to send with, for example just after a
+/// removal. If the user has unsent posts then, requests that would reveal those posts get no answer.
 pub(super) async fn answer(
     ports: Ports,
     topic: TopicId,
@@ -252,7 +263,7 @@ pub(super) async fn answer(
     done
 }
 
-/// Whether the answer shows what the store has.
+/// Whether the answer to a request reveals which events the store has.
 fn shows_events(request: &SyncRequest) -> bool {
     match request {
         SyncRequest::Get(_)
@@ -263,10 +274,11 @@ fn shows_events(request: &SyncRequest) -> bool {
     }
 }
 
+/// Whether the user has unsent events other than statements of the membership log.
 async fn has_waiting_posts(ports: &Ports, topic: TopicId) -> bool {
     match ports.store.unsent(topic, UNSENT_PER_LOAD_MAX).await {
         Ok(unsent) => unsent.iter().any(|stored| !stored.event.is_statement()),
-        // A store that cannot say so would not answer the question either.
+        // If the store cannot be read, it could not answer the peer's request either.
         Err(_) => true,
     }
 }
@@ -279,6 +291,7 @@ async fn answered(
     request: SyncRequest,
 ) -> Result<(SyncAnswer, Done), String> {
     let store = &ports.store;
+    // For requests that only inform this node: the peer gets an empty answer, and the session gets the news.
     let told = |input| Ok((SyncAnswer::nothing(), Done::Session(input)));
     let failed = |error: StoreError| error.to_string();
     let events = match request {
@@ -331,7 +344,7 @@ struct Growing {
 }
 
 impl Growing {
-    /// Events of the first piece, and least number in any.
+    /// The number of events in the first piece, and the smallest number in any later piece.
     const PIECE: usize = 16;
 
     fn new() -> Self {
@@ -350,7 +363,7 @@ impl Growing {
         self.bytes > SYNC_ANSWER_BYTES_MAX
     }
 
-    /// Events that are likely to fit, by the size of those that are here.
+    /// How many events to read next: as many as are likely to fit, judged by the average size of those read so far.
     fn next_piece(&self) -> usize {
         let room = SYNC_ANSWER_BYTES_MAX.saturating_sub(self.bytes);
         match self.bytes.checked_div(self.events.len()) {
@@ -360,6 +373,7 @@ impl Growing {
     }
 }
 
+/// Answers a request for events by id, with as many of them as fit into one answer.
 async fn get_some(
     store: &dyn EventLog,
     topic: TopicId,
@@ -376,6 +390,7 @@ async fn get_some(
     Ok(SyncAnswer::Events { events, more })
 }
 
+/// Answers a request for the `n` newest events before `before`, with as many of them as fit into one answer.
 async fn newest_some(
     store: &dyn EventLog,
     topic: TopicId,
@@ -387,7 +402,7 @@ async fn newest_some(
     while left > 0 && !answer.is_full() {
         let piece = answer.next_piece().min(left);
         let stored = store.newest(topic, piece as u32, before).await?;
-        // There are no others.
+        // A short piece means that the store has no older events.
         left = if stored.len() < piece {
             0
         } else {
@@ -405,6 +420,7 @@ fn events_of(stored: Vec<StoredEvent>) -> Vec<SignedEvent> {
     stored.into_iter().map(|stored| stored.event).collect()
 }
 
+/// Computes the summary by which two members tell whether they have the same events between `since` and `cut`.
 pub(super) async fn summarise(
     store: Arc<dyn EventLog>,
     topic: TopicId,
@@ -422,6 +438,8 @@ pub(super) async fn summarise(
     Done::Session(session::Input::Summarised { purpose, summary })
 }
 
+/// Runs one step of set reconciliation, which finds the events that differ between this node and `peer`. `answer` is
+/// the peer's last message, or `None` for the first step.
 pub(super) async fn reconcile(
     store: Arc<dyn EventLog>,
     topic: TopicId,
@@ -457,6 +475,7 @@ pub(super) async fn find_partner(ports: Ports, topic: TopicId, neighbours: Vec<P
     }
 }
 
+/// Leaves the gossip topic and joins it again.
 pub(super) async fn rejoin(ports: Ports, keys: Arc<TopicKeys>) -> Done {
     let left = ports.network.leave(keys.swarm).await;
     let joined = match left {
@@ -472,6 +491,7 @@ pub(super) async fn rejoin(ports: Ports, keys: Arc<TopicKeys>) -> Done {
     })
 }
 
+/// Loads the user's stored events that have not been sent to anybody yet.
 pub(super) async fn load_unsent(store: Arc<dyn EventLog>, topic: TopicId) -> Done {
     let stored = store
         .unsent(topic, UNSENT_PER_LOAD_MAX)
@@ -515,10 +535,11 @@ pub(super) async fn open_invitation(
     }
 }
 
-/// Stores the content of an event that is encrypted for the user, and returns the event for the topic's listeners.
+/// Decrypts an event that is addressed to the user, and records its content on this device. Returns the event that the
+/// topic's subscribers should get, if any. Doing it again changes nothing.
 ///
-/// It may be the first messages of a direct message, a founder's approval, a step that opens a direct message, or an
-/// invite. Doing it again changes nothing.
+/// The content is one of four things, which are tried in this order: one of the first messages of a direct message, a
+/// founder's approval of the user, a step in opening a direct message, or an invite.
 pub(super) async fn take_sealed(
     book: &dyn TopicBook,
     local: &LocalEntries,
@@ -534,6 +555,7 @@ pub(super) async fn take_sealed(
     if local.take_welcome(event, keys).await? {
         return Ok(Some(TopicEvent::Community));
     }
+    // Only a new invite is shown to the user. An opening step or a renewed invite just wakes the tasks that act on it.
     if !local.take_opening(event, keys).await? {
         let Some(Taken { by, is_renewal }) = local.take_request(event, keys, book).await? else {
             return Ok(None);
@@ -546,8 +568,8 @@ pub(super) async fn take_sealed(
     Ok(None)
 }
 
-/// Stores a member's request for a new member key. The topic's listeners get a `PostChanged` with its id, because
-/// clients of earlier releases fail on an unknown type of event.
+/// Records a member's request that the admins confirm their new member key. The topic's subscribers get a `PostChanged`
+/// with its id, because a client of an older version fails on an unknown type of event.
 pub(super) async fn store_key_request(
     local: Arc<LocalEntries>,
     audience: Arc<Audience>,
@@ -564,7 +586,7 @@ pub(super) async fn store_key_request(
     }
 }
 
-/// Finds the posts whose reactions or edits `ids` were deleted, and reports them as changed.
+/// Reports as changed the posts to which the deleted reactions or edits `ids` belonged.
 pub(super) async fn show_taken_back(
     store: Arc<dyn Timeline>,
     topic: TopicId,
@@ -579,7 +601,7 @@ pub(super) async fn show_taken_back(
     }
 }
 
-/// Makes an event for the listeners of each new write that wins its key.
+/// Makes an event for the subscribers from each new key-value write that is now its key's value.
 pub(super) async fn show_entries(topic: TopicHandle, written: Vec<SignedEvent>) -> Done {
     let winners = find_winners(&topic, &written).await.unwrap_or_else(none_of);
     let now = topic.ports.clock.now().unix;
@@ -588,14 +610,18 @@ pub(super) async fn show_entries(topic: TopicHandle, written: Vec<SignedEvent>) 
     Done::Entries(entries.map(|entry| TopicEvent::Entry { entry }).collect())
 }
 
-/// Those of the new writes that win their keys. Usually they are later than all earlier writes of the topic, and so
-/// can lose only to each other. The store is asked only if they are not.
+/// Returns those of the new key-value writes that are now the values of their keys.
+///
+/// The write with the greatest logical timestamp (`rank.clock`) wins a key. Usually the new writes have greater
+/// timestamps than all earlier writes of the topic, and so can lose only to each other. The store is asked only if that
+/// is not so.
 async fn find_winners(
     topic: &TopicHandle,
     written: &[SignedEvent],
 ) -> Result<Vec<StoredEntry>, StoreError> {
     let Ports { store, book, .. } = &topic.ports;
     let id = topic.keys.id;
+    // This is the greatest logical timestamp among the writes that were handled before.
     let shown_clock = &topic.cache.shown_clock;
     let earlier = shown_clock.get(book.as_ref(), || store.entry_clock(id));
     let earlier = earlier.await?;
@@ -644,6 +670,7 @@ pub(super) async fn with_addresses(
     }
 }
 
+/// Logs a failed call to the database, and ends the task without a result.
 pub(super) fn failed_record(error: StoreError) -> Done {
     tracing::warn!(%error, "the database did not answer");
     Done::Nothing

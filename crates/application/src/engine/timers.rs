@@ -18,12 +18,12 @@ const TOGETHER_MS: u64 = 200;
 /// The instant from which those intervals are counted.
 static BEGINNING: LazyLock<Instant> = LazyLock::new(Instant::now);
 
-/// A timer of either machine, or of the actor itself.
+/// A timer of the session, of discovery, or of the actor itself.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) enum Timer {
     Session(session::Timer),
     Discovery(discovery::Timer),
-    /// The own writes that are kept in memory are dropped.
+    /// When it fires, the actor drops the user's key-value writes that it has cached.
     OwnWrites,
 }
 
@@ -67,7 +67,7 @@ impl Timers {
     }
 }
 
-/// The next moment at which long timers fire.
+/// Rounds `at` up to the next moment at which long timers fire.
 fn together(at: Instant) -> Instant {
     let passed_ms = at.saturating_duration_since(*BEGINNING).as_millis();
     let early_ms = u64::try_from(passed_ms).unwrap_or_default() % TOGETHER_MS;

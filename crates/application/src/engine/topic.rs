@@ -1,8 +1,10 @@
 //! The methods of [`TopicHandle`] with which the use cases post, react, edit, delete, read and watch a joined topic.
 //!
 //! A write signs an event and sends it to the topic's actor, which stores it and hands it to the neighbours. A read
-//! asks the store, or takes a snapshot of the actor. In a moderated topic, the *halves* are the plain topic and the
-//! circle topic, which has only the events of approved people.
+//! asks the store, or takes a snapshot of the actor.
+//!
+//! A moderated public topic runs as two *halves*: the *plain topic*, in which anybody can write, and the *circle
+//! topic*, which has only the events of approved people. An event may be stored in either half, or in both.
 
 use std::{iter, sync::atomic::Ordering};
 
@@ -32,22 +34,23 @@ use crate::{
 };
 
 impl TopicHandle {
-    /// Who belongs to the topic, and what its members can do about that; `None` in a public one.
+    /// The handle for reading and changing the membership of a private topic. `None` in a public topic.
     pub fn group(&self) -> Option<&GroupHandle> {
         self.group.as_ref()
     }
 
-    /// The current name of the topic on this profile.
+    /// The current name of the topic on this device.
     pub fn name(&self) -> TopicName {
         self.audience.topic_name(&self.keys)
     }
 
-    /// The id and, in a public topic, the keys. The keys and the [`name`](Self::name) of a private one change.
+    /// The topic's id and, in a public topic, its keys. A private topic's keys and name change while it runs, so they
+    /// may be outdated here: use [`name`](Self::name) for the name.
     pub fn keys(&self) -> &TopicKeys {
         &self.keys
     }
 
-    /// The id of the gossip topic. `None` while this device has no secret of a private topic that is safe to send with.
+    /// The id of the gossip topic. `None` in a private topic while this device has no secret that is safe to send with.
     pub(crate) fn swarm(&self) -> Option<SwarmId> {
         self.group
             .as_ref()
@@ -57,6 +60,7 @@ impl TopicHandle {
     /// Whether files may be exchanged with a peer that has proved that it knows a key of the topic. In a private topic
     /// the peer must also be a member device, because a removed one still has the old keys.
     pub(crate) fn admits(&self, peer: PeerId) -> bool {
+        // A `Safeguard` is always on, except in simulations that check that its absence is noticed.
         let has_place = |group: &GroupHandle| group.endpoints().contains(&peer);
         peer != self.ports.network.local_peer()
             && (self.group.as_ref().is_none_or(has_place)
@@ -68,18 +72,18 @@ impl TopicHandle {
         self.audience.author_of(peer).map(|author| author.pubkey)
     }
 
-    /// An author with the name that is at hand.
+    /// An author together with their name, if that is in memory. The store is not asked.
     pub(crate) fn named(&self, author: AuthorId) -> AuthorView {
         self.audience.named(author)
     }
 
-    /// The author of what is posted here, by name.
+    /// The user, with their name.
     pub fn own_author(&self) -> AuthorView {
         self.audience.own_author()
     }
 
-    /// Signs and stores a post, and hands it to the neighbours. When it returns `Ok`, the post is
-    /// on the disk. It has no end, whatever the topic's timer is.
+    /// Signs and stores a post, and hands it to the neighbours. When it returns `Ok`, the post is on the disk. The post
+    /// never expires, even if the topic has a timer for disappearing messages.
     ///
     /// # Errors
     /// [`PostError`]; then the post is not stored.
@@ -88,7 +92,8 @@ impl TopicHandle {
             .await
     }
 
-    /// Signs a post or an answer for [`submit`](Self::submit). With files, the text may be empty.
+    /// Signs a post or a reply for [`submit`](Self::submit). With files, the text may be empty. With a `timer`, the
+    /// post expires after that time.
     pub(crate) async fn sign_post(
         &self,
         text: &str,
@@ -112,7 +117,8 @@ impl TopicHandle {
         Ok(self.ports.identity.sign(draft).await?)
     }
 
-    /// Sets a photo, or removes it. Doing it again with the same time changes nothing.
+    /// Sets the user's profile photo or the topic's photo, or removes it if `file` is `None`. Doing it again with the
+    /// same time changes nothing.
     pub(crate) async fn set_photo(
         &self,
         of: PhotoOf,
@@ -123,8 +129,11 @@ impl TopicHandle {
             .await
     }
 
-    /// Publishes a small copy of a picture in an own post, unless the post was deleted or sent again meanwhile. Doing
-    /// it again changes nothing.
+    /// Publishes a *small copy* of a picture in one of the user's posts, unless the post was deleted or sent again
+    /// meanwhile. Doing it again changes nothing.
+    ///
+    /// A small copy is a reduced JPEG inside an event of its own. Unlike the file, it can wait in the topic's mailbox
+    /// for members who are offline.
     pub(crate) async fn add_small_copy(
         &self,
         post: EventOrder,
@@ -156,7 +165,7 @@ impl TopicHandle {
         Ok(copies)
     }
 
-    /// Signs a quote for [`submit`](Self::submit). Without words it is a repost.
+    /// Signs a quote for [`submit`](Self::submit). With empty `words` it is a repost.
     pub(crate) async fn sign_quote(
         &self,
         quoted: Quoted<'_>,
@@ -167,7 +176,7 @@ impl TopicHandle {
         Ok(self.ports.identity.sign(draft.with_timer(timer)).await?)
     }
 
-    /// Reacts to a post of the topic with a sign or a short word.
+    /// Reacts to a post of the topic with an emoji or a short word. The reaction expires with the post.
     ///
     /// # Errors
     /// [`PostError`]; then the reaction is not stored.
@@ -185,10 +194,10 @@ impl TopicHandle {
         self.publish(draft.ending_by(to.expires_at())).await
     }
 
-    /// Gives an own post of the topic another text. The first one stays to be seen.
+    /// Replaces the text of one of the user's posts. The original text can still be read.
     ///
     /// # Errors
-    /// [`PostError`]; then the post says what it said.
+    /// [`PostError`]; then the post keeps its text.
     pub async fn edit(&self, id: EventId, text: &str) -> Result<Posted, PostError> {
         check_text(text)?;
         let post = self.post_of(id).await?;
@@ -202,7 +211,8 @@ impl TopicHandle {
         if stored.iter().any(|post| post.deleted_at.is_some()) {
             return Err(PostError::Deleted(id));
         }
-        // The latest counts, also where the clock went back since.
+        // The edit with the latest time wins. Date this one after the post and its last edit, even if the clock has
+        // gone back since.
         let edited = stored.iter().filter_map(|post| post.edited.as_ref());
         let last = edited.map(|edited| edited.at).max();
         let last = last.unwrap_or_default().max(post.order().at());
@@ -211,11 +221,11 @@ impl TopicHandle {
         self.publish(draft.ending_by(post.expires_at())).await
     }
 
-    /// Asks everybody to delete an own event of the topic: a post with its edits and small copies, one edit, or a
-    /// reaction.
+    /// Asks all members to delete one of the user's events: a reaction, one edit, or a post together with its edits and
+    /// the small copies of its pictures.
     ///
     /// # Errors
-    /// [`PostError`]; then some or all of it stays.
+    /// [`PostError`]; then the event, or some of its edits, may not be deleted.
     pub async fn delete(&self, id: EventId) -> Result<Posted, PostError> {
         let event = self.event_of(id).await?;
         if event.author() != self.ports.identity.author() {
@@ -248,6 +258,7 @@ impl TopicHandle {
         }
     }
 
+    /// Publishes a deletion that names `event` and its `parts`, which are its edits and small copies.
     async fn publish_deletion(
         &self,
         event: &SignedEvent,
@@ -264,7 +275,8 @@ impl TopicHandle {
             .await
     }
 
-    /// Sends a ticket or a first message to one person of the topic. The others pass it on and cannot read it.
+    /// Sends an invite, or one of the first messages of a direct message, encrypted for one person of the topic. The
+    /// other members pass it on and cannot read it.
     ///
     /// # Errors
     /// [`PostError`]; then nothing was sent.
@@ -280,14 +292,14 @@ impl TopicHandle {
             .await
     }
 
-    /// Asks the admins of a private topic to confirm a new member key.
+    /// Asks the admins of a private topic to confirm the user's new member key, which replaces a lost or stolen one.
     pub(crate) async fn send_key_request(&self, request: &KeyRequest) -> Result<Posted, PostError> {
         self.publish(request.draft(self.keys.group, self.next_own_time()))
             .await
     }
 
-    /// Posts once more what this author wrote in another topic at `at`, with the `end` that it had there. Doing it
-    /// again changes nothing.
+    /// Copies into this topic a post that the user wrote elsewhere, with its original time `at` and its expiry `end`.
+    /// Doing it again changes nothing, because the copy gets the same id.
     ///
     /// # Errors
     /// [`PostError`].
@@ -312,17 +324,20 @@ impl TopicHandle {
         let told = store.profile_in(self.keys.id, author).await?;
         let is_same = told.as_ref().is_some_and(|told| told.profile == *profile);
         let told_at = told.map_or(UnixMs::default(), |told| told.at);
-        // Members refuse a profile that was published while the clock was ahead, so it has to be repeated.
+        // Members refuse a profile that is dated in the future, because the local clock was wrong. Publish such a
+        // profile again even if it has not changed.
         let is_early = told_at.is_ahead_of(self.ports.clock.now().unix);
         if is_same && !is_early {
             return Ok(());
         }
         let at = self.next_own_time();
         let draft = |at| Draft::profile(self.keys.tag(), profile, at);
+        // A changed profile must win over the stored one, even if that is dated later. See `publish_replacing`.
         let replaced: &[UnixMs] = if is_same { &[] } else { &[told_at] };
         self.publish_replacing(at, replaced, draft).await.map(drop)
     }
 
+    /// Reads a stored event from either half of the topic.
     pub(super) async fn event_of(&self, id: EventId) -> Result<SignedEvent, PostError> {
         let topic = self.half_with(id).await?;
         let found = self.ports.store.get(topic, vec![id]).await?;
@@ -332,6 +347,7 @@ impl TopicHandle {
             .ok_or(PostError::NoEvent(id))
     }
 
+    /// Reads a stored post. Fails if the event is not a post, or has expired.
     async fn post_of(&self, id: EventId) -> Result<SignedEvent, PostError> {
         let event = self.event_of(id).await?;
         let now = self.ports.clock.now().unix;
@@ -344,8 +360,9 @@ impl TopicHandle {
 
     /// The root of the thread that a post is in, for a reply to name.
     ///
-    /// Earlier versions answered Nostr chat messages with Nostr notes. NIP-10 allows no note to answer a chat message,
-    /// so if the root is of another kind than the post, the post itself becomes the root.
+    /// Older versions of kukuri replied to Nostr chat messages with Nostr notes, so a thread can mix both kinds. NIP-10
+    /// does not let a note reply to a chat message. So if the root is of another kind than the post, the post itself
+    /// becomes the root.
     async fn root_of(&self, post: &SignedEvent) -> Result<EventId, PostError> {
         let Meaning::Post { reply: Some(reply) } = post.meaning() else {
             return Ok(post.id());
@@ -365,8 +382,8 @@ impl TopicHandle {
         self.submit(self.ports.identity.sign(draft).await?).await
     }
 
-    /// Stores an own event, and hands it to the neighbours. In a moderated topic it goes to each half that takes it,
-    /// and succeeds if one of them stores it.
+    /// Stores one of the user's events, and hands it to the neighbours. In a moderated topic it goes to each half that
+    /// accepts it, and succeeds if one of them stores it.
     pub(crate) async fn submit(&self, event: SignedEvent) -> Result<Posted, PostError> {
         let verified = event
             .clone()
@@ -380,6 +397,8 @@ impl TopicHandle {
             let _ = half.commands.send(Command::Post { event, reply }).await;
             answers.push(answer);
         }
+        // Combine the answers: a success beats an error, and of two successes the one with more recipients wins. The
+        // initial error remains only if no half accepts the event.
         let mut state: Result<PostState, PostError> = Err(PostError::NotAMember);
         for answer in answers {
             let answer = answer.await.unwrap_or_else(|_| Err(TopicClosed.into()));
@@ -414,8 +433,10 @@ impl TopicHandle {
         Ok(stored.into_iter().map(PostView::from).collect())
     }
 
-    /// Marks the topic as read up to `up_to`. Posts that arrived late, behind the read mark, are marked too: all of
-    /// them, or only those in `seen` if it is given.
+    /// Marks the topic as read up to `up_to`.
+    ///
+    /// A post that arrives late can be dated before the read mark, and still counts as unread. Such posts are marked
+    /// too: all of them, or only those in `seen` if it is given.
     ///
     /// # Errors
     /// [`StoreError`].
@@ -434,7 +455,7 @@ impl TopicHandle {
         Ok(())
     }
 
-    /// The topic's id, and that of its circle topic if it has a founder.
+    /// The ids under which the topic's events are stored: its own, and that of its circle topic if it is moderated.
     pub(crate) fn stored_ids(&self) -> impl Iterator<Item = TopicId> + use<> {
         iter::once(self.keys.id).chain(self.circle().map(|circle| circle.id()))
     }
@@ -453,7 +474,8 @@ impl TopicHandle {
         Ok(counts)
     }
 
-    /// Notes that somebody looks at the topic. Discovery then searches for members more often for a while.
+    /// Marks the topic as in use, for example because it is on a screen. Discovery then searches for members more often
+    /// for a while.
     pub fn look_at(&self) {
         self.attention.notify_one();
         if let Some(other) = self.other_half() {
@@ -471,11 +493,12 @@ impl TopicHandle {
                 self.look_at();
                 events
             }
+            // The actor has ended, so return a stream that is closed already.
             None => broadcast::channel(1).1,
         }
     }
 
-    /// Who is connected.
+    /// Lists the neighbours, which are the peers that this node is directly connected to in the topic.
     ///
     /// # Errors
     /// [`TopicClosed`].
@@ -484,7 +507,7 @@ impl TopicHandle {
         Ok(self.peer_views(&snapshot).await)
     }
 
-    /// Where the topic stands.
+    /// The topic's state and figures, such as its connection, its unread count and its size.
     ///
     /// # Errors
     /// [`StoreError`] from counting; [`StoreError::Closed`] when the topic was left.
@@ -493,7 +516,8 @@ impl TopicHandle {
         self.topic_view(&snapshot).await
     }
 
-    /// The limits that the topic has reached. One that was left has none.
+    /// Whether the topic is flooded by too many recent events, or full of entries and profiles. `None` if it is
+    /// neither, or was left.
     pub(crate) async fn limits(&self) -> Option<LimitsView> {
         let snapshot = self.snapshot(false).await.ok()?;
         self.with_circle(snapshot.limits).await
@@ -513,7 +537,8 @@ impl TopicHandle {
         }
     }
 
-    /// Why the topic is connected the way it is, and what has to be mended.
+    /// Explains how the topic searched for members and whom it reached, and names the likely cause if something is
+    /// wrong.
     ///
     /// # Errors
     /// As [`TopicHandle::view`].
@@ -536,7 +561,8 @@ impl TopicHandle {
         Ok(explained)
     }
 
-    /// Sends an event to the subscribers of this topic and to those of all topics, unless its author is muted.
+    /// Sends an event to the local subscribers of this topic and to those of all topics, unless its author is muted.
+    /// Nothing goes to peers.
     pub(crate) fn announce(&self, event: TopicEvent) {
         if let Some(event) = self.audience.shown(event) {
             self.audience.notify(&self.keys, &event);
@@ -544,6 +570,7 @@ impl TopicHandle {
         }
     }
 
+    /// Sends an event only to the local subscribers of this topic.
     pub(super) fn notify(&self, event: TopicEvent) {
         if let Some(listeners) = self.listeners.upgrade() {
             listeners.notify(event);
@@ -551,17 +578,18 @@ impl TopicHandle {
     }
 
     pub(super) async fn network_changed(&self) {
-        // A topic that was left meanwhile has no network to look at.
+        // This fails if the topic was left meanwhile, and then nothing needs to be done.
         let _ = self.commands.send(Command::NetworkChanged).await;
     }
 
-    /// Tells the actor that the membership has reached a member. It never waits, so that it cannot hold up the
-    /// membership.
+    /// Tells the actor that the membership has just exchanged logs or a secret with this member, so that it tries the
+    /// member again. It never waits, so that it cannot hold up the membership.
     pub(super) fn member_reached(&self, peer: PeerId) {
         // If the topic is too busy, it tries the member at the usual time.
         let _ = self.commands.try_send(Command::MemberReached(peer));
     }
 
+    /// Asks the actor for its present state. `with_attempts` adds the sources and the past attempts to find members.
     pub(super) async fn snapshot(&self, with_attempts: bool) -> Result<Snapshot, TopicClosed> {
         let (reply, answer) = oneshot::channel();
         self.commands
@@ -574,9 +602,12 @@ impl TopicHandle {
         answer.await.map_err(|_| TopicClosed)
     }
 
+    /// Builds the view from the actor's snapshot and the store's counts. The fields that belong to other features, such
+    /// as `talk` or `mailbox`, stay empty here, and `use_cases::topic_views` fills them in.
     async fn topic_view(&self, snapshot: &Snapshot) -> Result<TopicView, StoreError> {
         let reader = self.ports.identity.author();
         let mut summary = self.ports.store.summary(self.keys.id, reader).await?;
+        // Only simulations switch this safeguard off.
         if !Safeguard::CountLatePosts.is_on() {
             summary.unread -= summary.late;
         }
@@ -624,6 +655,7 @@ impl TopicHandle {
         })
     }
 
+    /// How far the local clock is from the neighbours' clocks.
     pub(super) fn clock_view(&self, snapshot: &Snapshot) -> ClockView {
         let clocks = snapshot.clocks.values().copied().collect();
         ClockView::of(clocks, self.ports.clock.is_synchronised())
@@ -654,7 +686,7 @@ impl TopicHandle {
         snapshot.neighbours.iter().map(view).collect()
     }
 
-    /// The present, but later than this author's last post here ([`next_own_at`]).
+    /// The time for the user's next event in this topic: now, but always later than their last event ([`next_own_at`]).
     pub(super) fn next_own_time(&self) -> UnixMs {
         let now = self.ports.clock.now().unix;
         let next = |last: u64| next_own_at(UnixMs(last), now);
@@ -663,7 +695,8 @@ impl TopicHandle {
             .fetch_update(Ordering::AcqRel, Ordering::Acquire, |last| {
                 Some(next(last).0)
             })
-            .unwrap_or_default(); // Never: there always is a next one.
+            // The update cannot fail, because its closure always returns `Some`.
+            .unwrap_or_default();
         next(last)
     }
 }

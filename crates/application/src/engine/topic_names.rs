@@ -1,4 +1,4 @@
-//! Gives private topics their names on this profile, and finds the topic that a name means.
+//! Gives private topics their names on this device, and finds the topic that a name means.
 //!
 //! Founders choose names freely, so two private topics may arrive with the same one. The later one gets a number here,
 //! as in `family-2`. Names that begin with `@` belong to direct messages, which the code calls *talks*.
@@ -27,7 +27,7 @@ use crate::{
 
 pub use spelling::{SPELLING_KEY, spelling_of};
 
-/// The name that a private topic is to have on this profile.
+/// The name that a private topic is to have on this device.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Naming {
     /// This name, which the user chose.
@@ -42,8 +42,8 @@ impl Naming {
         chosen.map_or_else(|| Self::Like(default.clone()), Self::Exact)
     }
 
-    /// Like `chosen_or`, for a topic that is not a direct message. A leading `@` is removed from `default`, so that an
-    /// invite cannot capture the posts that are meant for a person or for the user's notes.
+    /// Like `chosen_or`, for a topic that is not a direct message. A leading `@` is removed from `default`. Otherwise
+    /// an invite to a topic named `@alice` or `@me` would receive the posts meant for Alice or for the user's notes.
     ///
     /// # Errors
     /// If the `chosen` name begins with `@`.
@@ -68,8 +68,8 @@ pub(crate) fn notes_name(me: AuthorId) -> TopicName {
     TopicName::of_talk_with(me, Some("me"), |_| true)
 }
 
-/// Whether a topic can be recreated after a theft: it is private, and neither a direct message nor the topic that the
-/// user's own devices share.
+/// Whether a topic can be *recreated*, that is, replaced by a new one after its owner key was stolen. It must be
+/// private, and neither a direct message nor the hidden topic through which the user's own devices sync.
 pub(crate) fn can_be_recreated(topic: &JoinedTopic) -> bool {
     topic.visibility == Visibility::Private
         && !topic.name.is_of_devices()
@@ -92,8 +92,8 @@ pub fn check_group_name(name: &TopicName) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Refuses the names that kukuri uses itself: that of the topic which a person's devices share, and those under which
-/// direct messages are founded.
+/// Refuses the names that kukuri uses internally: that of the hidden topic through which a person's devices sync, and
+/// those under which direct messages are founded.
 pub(crate) fn check_name(name: &TopicName) -> Result<(), Failure> {
     if name.is_of_devices() || name.invited_to_talk().is_some() {
         Err(TopicProblem::ReservedName { name: name.clone() }.into())
@@ -102,7 +102,8 @@ pub(crate) fn check_name(name: &TopicName) -> Result<(), Failure> {
     }
 }
 
-/// The name on this profile for a topic that its founder calls `name`.
+/// Checks the names of a new private topic, and decides its name on this device: `local_name` if the user chose one,
+/// and otherwise one like the founder's `name`.
 pub(crate) fn naming(name: &TopicName, local_name: Option<TopicName>) -> Result<Naming, Failure> {
     local_name.iter().chain([name]).try_for_each(check_name)?;
     Naming::of_group(local_name, name)
@@ -120,14 +121,16 @@ pub enum Reserved {
     Private,
     /// A private topic had this name or id in a database that was lost.
     Lost,
-    /// A database was lost with its names, and this may be one of them.
+    /// A database was lost, and not all of its private names are known, so this may be one of them.
     MaybeLost,
     /// It has an `@`, like the name of a direct message.
     Talk,
 }
 
-/// The joined topics by name. Earlier versions could give two private topics one name; the later
-/// one has a numbered name here, which [`store_distinct`] makes permanent.
+/// The joined topics, sorted by name.
+///
+/// Older versions of kukuri could give two private topics the same name. The later one gets a numbered name in this
+/// list, which [`store_distinct`] makes permanent.
 ///
 /// # Errors
 /// [`StoreError`].
@@ -152,7 +155,7 @@ pub async fn store_distinct(book: &dyn TopicBook) -> Result<Vec<JoinedTopic>, St
     Ok(topics)
 }
 
-/// The name for the private topic `id` among the `joined` topics.
+/// Chooses the name of the private topic `id`, so that no other private topic among the `joined` ones has it.
 ///
 /// # Errors
 /// [`NameTaken`] only for [`Naming::Exact`].
@@ -192,7 +195,7 @@ pub async fn reserved(
     if matches!(topic, TopicRef::Name(name) if name.as_str().contains(['@', '＠'])) {
         return Ok(Some(Reserved::Talk));
     }
-    // For a topic that an earlier version left, only the log still has a name.
+    // If a topic was left with an older version of kukuri, only its membership log still has a name.
     let groups = book.groups().await?;
     let founded = groups
         .iter()
@@ -201,6 +204,7 @@ pub async fn reserved(
     if !topic.resolve(names, |(id, name)| (name, id)).is_empty() {
         return Ok(Some(Reserved::Private));
     }
+    // The private names are also remembered outside the database, so that they stay reserved if it is lost.
     let remembered = book.remembered_names().await?;
     let meant = topic.resolve(remembered.names, |(id, name)| (name, id));
     let Some((id, _)) = meant.last() else {
@@ -216,7 +220,7 @@ pub async fn reserved(
     }))
 }
 
-/// The private topics that this profile has left, by their latest names. Needs no database key.
+/// The private topics that were left on this device, with their latest names. It works without the database's key.
 ///
 /// # Errors
 /// [`StoreError`].
@@ -232,7 +236,7 @@ pub async fn list_left(book: &dyn TopicBook) -> Result<Vec<LeftTopicView>, Store
         let latest = names.iter().rfind(|(named, _)| *named == id);
         let is_talk = founded.invited_to_talk().is_some();
         let name = latest.map_or(founded, |(_, name)| name.clone());
-        // Users never see kukuri's own names.
+        // Leave out the topics with kukuri's internal names, which users never see.
         if !name.is_of_devices() && name.invited_to_talk().is_none() {
             let secrets = book.secret_names(id).await?;
             let has_owner_key = secrets.contains(&GroupSecretName::Owner);

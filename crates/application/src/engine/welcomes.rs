@@ -1,8 +1,9 @@
-//! Stores a founder's notice that they have approved the user in a public topic.
+//! Stores a *welcome*: a message in which the founder of a moderated public topic says that they approved the user.
 //!
-//! An approval is a label in the founder's circle topic, and somebody who joined the topic by its name alone never sees
-//! it. So the founder also sends that person the topic's link, encrypted like an invite. Front ends show it as an offer
-//! to follow the founder. It must never be followed automatically, because anybody can send such a link.
+//! An approval is stored in a second topic, which only those join who follow that founder's moderation. Somebody who
+//! joined the public topic by its name alone never sees it. So the founder also sends that person the topic's link,
+//! encrypted like an invite. Front ends show it as an offer to follow the founder. It must never be followed
+//! automatically, because anybody can send such a link.
 
 use kukuri_domain::{
     AuthorId, SignedEvent, TopicId, TopicKeys, UnixMs,
@@ -17,14 +18,14 @@ use crate::{
     ports::{EntryStore, RecordKey, StoreError},
 };
 
-/// The prefix of the keys, followed by `topic/founder`. A damaged entry is ignored: it is only an offer, and the
-/// founder's link makes the same one.
+/// The prefix of the entries' keys, followed by `topic/founder`. A damaged entry is ignored, because it is only an
+/// offer, and opening the founder's link makes the same offer.
 const WELCOME: RecordKey<Welcome> = record_key("welcome/").expendable();
 
-/// Most founders that are stored for one topic. Anybody can make new keys, so the number needs a limit.
+/// The most founders whose welcome is stored for one topic. Anybody can make new keys, so the number needs a limit.
 const FOUNDERS_MAX: usize = 10;
 
-/// A founder's notice that they have approved the user.
+/// A founder's message that they have approved the user.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
 pub(crate) struct Welcome {
     pub(crate) topic: TopicId,
@@ -33,14 +34,14 @@ pub(crate) struct Welcome {
     pub(crate) at: UnixMs,
 }
 
-/// The welcomes in all topics that have not ended.
+/// The welcomes of all topics, without those that have expired.
 pub(crate) async fn all_welcomes(store: &dyn EntryStore) -> Result<Vec<Welcome>, StoreError> {
     LocalReader::new(store).list_values(WELCOME).await
 }
 
 impl LocalEntries {
-    /// Stores the notice if `event` is encrypted for the user and holds a link to this topic with its author as the
-    /// founder. Returns whether it is new.
+    /// Stores a welcome if `event` is encrypted for the user and holds a link to this topic that names the event's
+    /// author as the founder. Returns whether it is new.
     pub(super) async fn take_welcome(
         &self,
         event: &SignedEvent,

@@ -1,8 +1,9 @@
 //! Asks the members of a private topic whether they have the user's posts, if they would not say so by themselves.
 //!
-//! Only gossip neighbours send receipts, and a device has about five. Without this, a larger family would seldom see
-//! that everybody has a post. Sending a post calls `expect`. A background task then asks the other online members in
-//! rounds, with growing pauses, until everybody has confirmed.
+//! A device that has stored a post confirms it with a *receipt*. Only gossip neighbours send receipts, and a device has
+//! about five. So in a larger family, the user would seldom see that everybody has a post. Sending a post therefore
+//! calls `expect`. A background task then asks the other online members in rounds, with growing pauses, until everybody
+//! has confirmed.
 //!
 //! It must never ask in a public topic, nor ask a device that is not online.
 
@@ -26,16 +27,16 @@ use crate::{
     views::MemberView,
 };
 
-/// The time that gossip and the neighbours' receipts get before anybody is asked.
+/// The delay before the first round. It lets gossip deliver the post, and the neighbours send their receipts.
 const FIRST_DELAY: Duration = Duration::from_secs(2);
 
-/// The delay doubles up to this while somebody has not confirmed.
+/// The longest delay between two rounds. The delay doubles with each round while somebody has not confirmed.
 const DELAY_MAX: Duration = Duration::from_secs(64);
 
-/// The devices of one topic that are asked at once.
+/// The most devices that are asked in one round of a topic.
 const ASKED_MAX: usize = 16;
 
-/// How many bytes of the newest own events are checked for missing receipts: some thousand short posts.
+/// How many bytes of the user's newest events are checked for missing receipts. That is a few thousand short posts.
 pub(crate) const CHECKED_BYTES_MAX: usize = 1 << 20;
 
 /// Whether a device of this member is among the receipts.
@@ -52,7 +53,7 @@ pub(crate) fn has_confirmed(member: &MemberView, receipts: &[Receipt]) -> bool {
 pub(crate) struct Confirmations {
     engine: Engine,
     ports: Ports,
-    /// The topics in which the user has posted since the node started, and a receipt may still be missing.
+    /// The topics in which the user has posted and a receipt may still be missing, each with its next round.
     open: Arc<Mutex<BTreeMap<TopicId, Round>>>,
     posted: Arc<Notify>,
 }
@@ -61,7 +62,7 @@ pub(crate) struct Confirmations {
 #[derive(Clone, Copy)]
 struct Round {
     at: Instant,
-    /// The rounds since the last post.
+    /// The number of rounds since the last post.
     number: u32,
 }
 
@@ -101,6 +102,7 @@ impl Confirmations {
         }
     }
 
+    /// Schedules the round with this `number`. If one is scheduled already, the earlier time and the lower number win.
     fn schedule(&self, topic: TopicId, number: u32) {
         let delay = FIRST_DELAY.saturating_mul(2_u32.saturating_pow(number));
         let at = Instant::now() + delay.min(DELAY_MAX);
@@ -117,7 +119,8 @@ impl Confirmations {
         due
     }
 
-    /// Asks one device of each person who lacks a receipt. Returns whether there is such a person.
+    /// Runs one round: asks one device of each person who has not confirmed all of the user's newest posts. Returns
+    /// whether another round is needed.
     async fn ask(&self, id: TopicId, round: u32) -> Result<bool, Failure> {
         let Some(topic) = self.engine.topic(&id) else {
             return Ok(false);
@@ -151,6 +154,8 @@ impl Confirmations {
             if member.author.pubkey == me || lacking.is_empty() {
                 continue;
             }
+            // Somebody has not confirmed, so go on, unless this device is no longer a member. Neighbours are not asked,
+            // because they send receipts by themselves.
             is_open = roster.is_in;
             devices.retain(|device| online.contains(device) && !neighbours.contains(device));
             // Ask another of this person's devices in each round, in case one of them cannot be reached.
@@ -158,6 +163,7 @@ impl Confirmations {
                 questions.push((devices[turn], lacking));
             }
         }
+        // If there are more than `ASKED_MAX` people to ask, each round takes the next ones.
         let first = (round as usize)
             .saturating_mul(ASKED_MAX)
             .checked_rem(questions.len());

@@ -46,10 +46,10 @@ use crate::{
     views::ProcessView,
 };
 
-/// Most posts of one page.
+/// The most posts that one page of results may have.
 pub const PAGE_POSTS_MAX: u32 = 1_000;
 
-/// What is known about a profile without its secrets.
+/// What is known about a profile, one installation's database and keys, without unlocking its secrets.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Profile {
     /// Name of the profile.
@@ -62,7 +62,7 @@ pub struct Profile {
     pub author: AuthorId,
     /// The id of this device on the network.
     pub peer_id: PeerId,
-    /// Where the secrets are.
+    /// Where the secret keys are stored, such as in the system's keyring.
     pub key_store: KeyStore,
 }
 
@@ -86,7 +86,8 @@ pub struct Services {
     pub profile: Option<Arc<dyn ProfileFiles>>,
     /// Where backups go.
     pub archives: Option<Arc<dyn Archives>>,
-    /// Automatic backups, with the vault that was unlocked when the node started. Requests cannot reach that vault.
+    /// Automatic backups, with the key vault that was unlocked when the node started. Only the backup task gets that
+    /// vault, and no request does.
     pub auto_backups: Option<(AutoBackups, Arc<dyn SecretVault>)>,
     /// How a new device reaches this one.
     pub pairing: Option<Arc<dyn PairingLink>>,
@@ -94,9 +95,9 @@ pub struct Services {
     pub files: Option<FileServices>,
     /// How files reach other members.
     pub file_network: Option<Arc<dyn FileNetwork>>,
-    /// Whether traffic costs money.
+    /// Tells whether the network connection is metered, so that traffic costs money.
     pub metering: Option<Arc<dyn Metering>>,
-    /// How the relays of mailboxes are reached.
+    /// The connections to the Nostr relays at which messages wait for members who are offline.
     pub mailbox: Option<MailboxServices>,
     /// How browsers are served.
     pub browsers: Option<BrowserServices>,
@@ -111,9 +112,13 @@ pub(crate) struct Running {
     pub(crate) network: Arc<dyn TopicNetwork>,
     pub(crate) sources: Vec<Arc<dyn PeerSource>>,
     pub(crate) started_mono_ms: u64,
+    /// Syncs the user's own devices with each other.
     pub(crate) devices: Devices,
+    /// Opens and runs direct messages.
     pub(crate) talks: Talks,
+    /// Shuts a lost or stolen device out of the user's private topics.
     pub(crate) recovery: Recovery,
+    /// Asks members for the receipts that they do not send by themselves.
     pub(crate) confirmations: Confirmations,
     pub(crate) backups: Option<Schedule>,
     pub(crate) files: Option<Arc<Files>>,
@@ -126,17 +131,19 @@ pub(crate) struct Stored {
     pub(crate) book: Arc<dyn TopicBook>,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) profile: Profile,
+    /// The files that are stored on this device.
     pub(crate) library: Option<Arc<Library>>,
     pub(crate) browsers: Option<Arc<Browsers>>,
     pub(crate) exports: Option<Arc<dyn ExportDisk>>,
+    /// The long operations that are running, such as backups and exports.
     pub(crate) operations: Operations,
     /// The engine, if a node runs. It has the roles of moderated topics in memory, which saves reading them.
     pub(crate) engine: Option<Engine>,
-    /// The mailboxes of a running node, which know what the relays have.
+    /// The mailboxes, if a node runs. They know which messages wait at the Nostr relays for members who are offline.
     pub(crate) mailboxes: Option<Mailboxes>,
     pub(crate) safety_words: SafetyWordsCache,
     pub(crate) founded_names: FoundedNames,
-    /// The joined topics. Each request that names a topic looks it up in them.
+    /// A cache of the joined topics, in which each request that names a topic looks it up.
     pub(crate) joined: Cached<Vec<JoinedTopic>>,
 }
 
@@ -182,6 +189,7 @@ impl Running {
                 .run()
                 .instrument(error_span!("confirmations")),
         );
+        // This task tells the subscribers when a disappearing message expires.
         let ends = announce_ends(engine.clone(), ports.clone());
         tasks.spawn(ends.instrument(error_span!("timer")));
         let backups = services.auto_backups.clone().map(|(backups, vault)| {
@@ -213,6 +221,7 @@ impl Running {
                 tasks.spawn(files.clone().run().instrument(error_span!("files")));
                 files
             });
+        // The next three tasks sync the user's devices, and follow the private topics that were replaced after a theft.
         let recovery = Recovery::new(
             engine.clone(),
             ports.clone(),
@@ -233,6 +242,7 @@ impl Running {
                 .follow_notices()
                 .instrument(error_span!("moves")),
         );
+        // The code calls a direct message a *talk*.
         let talks = Talks::new(
             engine.clone(),
             ports.clone(),
@@ -254,6 +264,7 @@ impl Running {
             tasks.spawn(running.instrument(error_span!("mailbox")));
             mailboxes
         });
+        // The eraser removes expired and deleted messages from the disk.
         let eraser = Eraser {
             unconfirmed: UnconfirmedCounter {
                 engine: engine.clone(),
@@ -328,8 +339,10 @@ impl Stored {
     }
 }
 
-/// Runs `work` in a task of its own, which is aborted if the returned future is dropped. Founding or joining a topic
-/// needs more stack than is left below a request over the control socket.
+/// Runs `work` in a task of its own, so that it starts with an empty stack. The task is aborted if the returned future
+/// is dropped.
+///
+/// Founding or joining a topic needs more stack than is left deep inside a request from the control socket.
 pub(crate) fn apart<T: Send + 'static>(
     work: impl Future<Output = Result<T, Failure>> + Send + 'static,
 ) -> impl Future<Output = Result<T, Failure>> + Send {

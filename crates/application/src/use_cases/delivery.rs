@@ -5,6 +5,8 @@
 //! says whether anybody else has the event.
 //!
 //! An event that was only sent must never count as delivered, and neither does a receipt from the user's own device.
+//!
+//! An event with files counts as delivered to a device only once that device has the files too.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -31,20 +33,24 @@ use crate::{
     views::{DeliveryView, ReceiptsView, RecipientView},
 };
 
-/// The receipts that are read for an event of a public topic: more than a person has devices.
+/// The most receipts that are read for an event of a public topic. It is more than one person has devices, so a receipt
+/// from somebody else is among them if there is one.
 const PUBLIC_RECEIPTS_MAX: u32 = 64;
 
-/// The newest replies of a thread that are searched for answers to a post.
+/// The number of a thread's newest replies that are searched for replies to a post.
 const REPLIES_MAX: u32 = 64;
 
 /// Counts deliveries for one request, and caches what it reads that is the same for all topics.
 pub(crate) struct Deliveries<'a> {
     stored: &'a Stored,
     node: Option<&'a Running>,
+    /// The stored membership logs of all private topics.
     groups: OnceCell<Vec<StoredGroup>>,
+    /// The direct messages.
     talks: OnceCell<Vec<Talk>>,
     own_devices: OnceCell<BTreeSet<PeerId>>,
     removed_devices: OnceCell<BTreeSet<PeerId>>,
+    /// When other devices last confirmed that they still have their files.
     claims: OnceCell<Claims>,
 }
 
@@ -52,10 +58,12 @@ pub(crate) struct Deliveries<'a> {
 #[derive(Default)]
 struct Held {
     receipts: Vec<Receipt>,
-    /// The devices that have not lately confirmed that they still have the event's files, each with since when.
+    /// The devices that have not confirmed lately that they still have the event's files, each with the time since
+    /// which it has not.
     unconfirmed: BTreeMap<PeerId, UnixMs>,
     /// Who has replied or reacted to it.
     answered_by: BTreeSet<AuthorId>,
+    /// Whether the event waits at a Nostr relay for members who are offline.
     is_in_mailbox: bool,
 }
 
@@ -90,7 +98,7 @@ impl<'a> Deliveries<'a> {
         }
     }
 
-    /// The delivery of those of the events that were written on this device.
+    /// The delivery state of each of these events. Events that were not written on this device are left out.
     pub(crate) async fn of(
         &self,
         topic: TopicId,
@@ -135,6 +143,7 @@ impl<'a> Deliveries<'a> {
         let people = self.recipients(topic).await?;
         self.add_answers(topic, people.as_ref(), &mut receipts)
             .await?;
+        // The event was not written on this device, so there are no receipts for it.
         let Some(held) = receipts.remove(&id) else {
             return Ok(ReceiptsView {
                 delivery: None,
@@ -158,8 +167,8 @@ impl<'a> Deliveries<'a> {
         })
     }
 
-    /// Reads the receipts of own events. For an event with files, a receipt counts only if that device has all the
-    /// files too.
+    /// Collects the evidence for each event that was written on this device: its receipts, and whether it is in a
+    /// mailbox. For an event with files, a receipt counts only if that device has all the files too.
     async fn receipts_of(
         &self,
         topic: TopicId,
@@ -185,11 +194,14 @@ impl<'a> Deliveries<'a> {
             };
             let files = event.files().into_iter().map(|file| file.id);
             let keys = BTreeSet::from_iter(files.map(|file| FileKey { topic, file }));
+            // The first messages of a direct message reach the mailbox in other events, so they are matched by their
+            // time.
             let mut held = Held {
                 is_in_mailbox: deposited.contains(&event.id())
                     || first_messages.iter().any(|it| it.at == event.order().at()),
                 ..Held::default()
             };
+            // For an event without files, every receipt counts.
             let Some(library) = self.stored.library.as_ref().filter(|_| !keys.is_empty()) else {
                 held.receipts = receipts;
                 all.insert(event.id(), held);
@@ -199,14 +211,15 @@ impl<'a> Deliveries<'a> {
             let claims = self.claims.get_or_try_init(|| library.claims()).await?;
             // If a file has no record here, nobody is known to have it, so no receipt counts.
             if let Some(first) = records.first().filter(|_| records.len() == keys.len()) {
-                // A device needs both the receipt and the files. The files alone may come from another post.
+                // A device needs both the receipt and the files, because it may have got the same files from another
+                // post.
                 let has_all = |peer| records.iter().all(|it| it.holders.contains(&peer));
                 for receipt in receipts.into_iter().filter(|it| has_all(it.peer)) {
                     let peer = receipt.peer;
                     held.receipts.push(receipt);
                     let since = claims.unconfirmed_since(first, peer, now);
-                    // A device confirms all its files at once. Its last confirmation may be older than this event,
-                    // which cannot have been unconfirmed before it was written.
+                    // A device confirms all its files at once, so its last confirmation may be older than this event.
+                    // Never report a time before the event was written.
                     let since = since.map(|since| since.max(event.order().at()));
                     held.unconfirmed.extend(since.map(|since| (peer, since)));
                 }
@@ -226,6 +239,7 @@ impl<'a> Deliveries<'a> {
         recipients: Option<&Recipients>,
         all: &mut BTreeMap<EventId, Held>,
     ) -> Result<(), Failure> {
+        // Look only at posts that some device has confirmed, but that lack the receipt of at least one person.
         let lacks_one = |held: &Held| {
             let mut people = recipients.into_iter().flatten();
             !held.receipts.is_empty()
@@ -240,6 +254,7 @@ impl<'a> Deliveries<'a> {
         let me = self.stored.profile.author;
         let mut posts = store.posts_by_id(topic, open, me).await?;
         posts.retain(|post| post.event.files().is_empty());
+        // Collect pairs of a post and a person who answered it: first the reactions, then the replies in its thread.
         let mut answers = Vec::new();
         let mut roots = BTreeSet::new();
         for post in &posts {
@@ -265,12 +280,15 @@ impl<'a> Deliveries<'a> {
         Ok(())
     }
 
+    /// Turns the evidence for one event into its delivery state. `recipients` is `None` in a public topic.
     async fn count(
         &self,
         recipients: Option<&Recipients>,
         held: &Held,
     ) -> Result<DeliveryView, Failure> {
         let devices = held.receipts.iter().map(|receipt| receipt.peer);
+        // `counted` gets one item for each person who has the event, and at most one in a public topic. An `Err` item
+        // says since when that person has not confirmed that they still have its files.
         let (view, counted) = match recipients {
             Some(people) => {
                 let counted = people.iter().filter_map(|(person, theirs)| {
@@ -291,6 +309,8 @@ impl<'a> Deliveries<'a> {
                 )
             }
         };
+        // If nobody else has the event, say at least whether another of the user's devices has. Removed devices do not
+        // count.
         let mut is_on_own_device = false;
         if counted.is_empty() && !held.receipts.is_empty() {
             let removed = removed_endpoints(self.stored.book.as_ref());
@@ -336,6 +356,7 @@ impl<'a> Deliveries<'a> {
             .await
     }
 
+    /// Reads the user's endpoints from the membership logs of the hidden topics through which their devices sync.
     async fn read_own_devices(&self) -> Result<BTreeSet<PeerId>, Failure> {
         let mut own = BTreeSet::new();
         for topic in self.stored.book.list_joined().await? {
@@ -350,7 +371,7 @@ impl<'a> Deliveries<'a> {
         Ok(own)
     }
 
-    /// The roster of a private topic, from the node or else from the database. `None` for a public topic.
+    /// The members of a private topic, from the running node or else from the database. `None` for a public topic.
     async fn roster(&self, topic: TopicId) -> Result<Option<Roster>, Failure> {
         if let Some(running) = self.node.and_then(|node| node.engine.topic(&topic)) {
             let Some(group) = running.group() else {

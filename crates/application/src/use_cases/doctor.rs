@@ -3,7 +3,7 @@
 //! `kukuri doctor`, the app and scripts call it, with or without a running node. This file decides which checks run, in
 //! which order and with which time limits. Each check observes through the [`Probe`] port or asks the node. It returns
 //! a *finding*, which says what it saw, and for a problem a *cause*, which has the remedy. `judge` has the pure rules
-//! between the two, and `report` writes a redacted report for sharing.
+//! that turn observations into findings and causes, and `report` writes a redacted report for sharing.
 //!
 //! No check may wait without a limit: one that hangs is itself a finding.
 
@@ -45,7 +45,7 @@ const CHECK_MAX: Duration = Duration::from_secs(45);
 /// The checks of one profile.
 #[derive(Clone)]
 pub struct Doctor {
-    /// What a node of the profile would use.
+    /// The ports and servers that a node of the profile would use.
     pub setup: Arc<Setup>,
     /// Observes the profile, the machine and the network.
     pub probe: Arc<dyn Probe>,
@@ -78,16 +78,16 @@ pub struct Setup {
     pub pkarr_urls: Vec<String>,
     /// Whether the configuration names a host that serves the web app for phones.
     pub has_app_url: bool,
-    /// What is known of the machine and the environment without a probe.
+    /// Warnings about the machine and the environment that were found without a probe.
     pub warnings: Vec<CheckView>,
 }
 
 impl Doctor {
-    /// Runs every check, and passes each to `on_check` as it ends. Without a `client` it looks for the
-    /// profile's node itself.
+    /// Runs every check, and passes each to `on_check` as it ends. Without a `client`, it looks for the profile's
+    /// running node itself.
     ///
     /// # Errors
-    /// That of `on_check`, which ends the run. A failed check is no error.
+    /// An error of `on_check`, which ends the run. A failed check is not an error.
     pub async fn run<E>(
         &self,
         client: Option<Arc<dyn NodeReports>>,
@@ -95,6 +95,7 @@ impl Doctor {
     ) -> Result<ChecksView, E> {
         let mut run = Run::new(on_check);
         let mut node = None;
+        // Whether some process has the profile open, even if it does not answer as a node.
         let mut is_held = false;
         let attach = async {
             let outcome;
@@ -104,6 +105,8 @@ impl Doctor {
         };
         run.check(CheckName::Node, attach).await?;
         let node = node.as_ref();
+        // The check of the database also finds posts that are dated in the future. That warning is reported below, with
+        // the clock.
         let mut dated_ahead = None;
         let database = async {
             let outcome;
@@ -148,6 +151,7 @@ impl Doctor {
             let app = async { app::judge(self.probe.app_host().await, has_relay) };
             run.check(CheckName::App, app).await?;
         }
+        // The remaining checks need a running node.
         if let Some(Node { client, status }) = node {
             if let Ok(Some(outcome)) = timeout(CHECK_MAX, push::check(&**client)).await {
                 run.check(CheckName::Web, async { outcome }).await?;
@@ -161,7 +165,7 @@ impl Doctor {
                 run.check(CheckName::Members, members).await?;
             }
         }
-        // The mailboxes are reported under `PrivateTopics`, because a client of an earlier release cannot read a check
+        // The mailboxes are reported under `PrivateTopics`, because a client of an older version cannot read a check
         // with a new name.
         for outcome in self.judge_mailboxes(node).await {
             run.check(CheckName::PrivateTopics, async { outcome })
@@ -175,7 +179,7 @@ impl Doctor {
         Ok(run.finish())
     }
 
-    /// Looks for the root cause behind `shown`, the cause that a topic reports, if it reports any.
+    /// Looks for the root cause of a topic's problem. `shown` is the cause that the topic itself reports, if any.
     ///
     /// The disk is always checked, because an idle topic does not notice that it is full. The network is checked if
     /// `shown` could be a result of it. The problems of other topics are ignored.
@@ -185,7 +189,8 @@ impl Doctor {
         shown: Option<Cause>,
     ) -> Conclusion {
         let mut found: Vec<Diagnosis> = shown.into_iter().map(Diagnosis::from).collect();
-        // Only `run` reports a write that hangs, or fails for an unknown reason.
+        // Only a failure with a clear cause counts here. A test write that hangs, or fails for an unknown reason, is
+        // reported only by `run`.
         if let Ok(Err(failure)) = timeout(CHECK_MAX, self.probe.room()).await
             && let Some(cause) = judge::cause_of(failure.code)
         {
@@ -197,6 +202,8 @@ impl Doctor {
             let node = timeout(CHECK_MAX, Node::of(client)).await;
             let node = node.ok().and_then(Result::ok);
             let relay = node.as_ref().map(|node| node.status.discovery.relay);
+            // `is_effect` says that a fault of the network could explain the cause. That no member is online points to
+            // the network only if this node has lost its relay too.
             if shown.is_effect() || relay.is_some_and(|relay| relay.enabled && !relay.connected) {
                 let mut run = Run::new(ignore);
                 let Ok(()) = self.check_network(&mut run, node.as_ref()).await;
@@ -219,7 +226,8 @@ impl Doctor {
         run.finish()
     }
 
-    /// Checks the mailboxes with what the node knows, or without a node with what the database has.
+    /// Checks the mailboxes, the Nostr relays at which messages wait for offline members. It uses what the node knows,
+    /// or without a node what the database has.
     async fn judge_mailboxes(&self, node: Option<&Node>) -> Vec<Outcome> {
         if let Some(Node { client, status }) = node {
             return mailboxes::judge(&status.topics, client.now());
@@ -288,6 +296,7 @@ impl<F> Run<F> {
         }
     }
 
+    /// Runs one check within `CHECK_MAX`, records its outcome, and passes it to `on_check`.
     async fn check<E>(
         &mut self,
         name: CheckName,

@@ -28,7 +28,7 @@ use crate::{
     ports::{Announcement, PeerSource, Query, Reason},
 };
 
-/// Attempts of an announcement that a source may make before it counts as hanging.
+/// An announcement counts as hanging when it has taken as long as this many attempts may.
 const ANNOUNCE_ATTEMPTS: u32 = 5;
 
 /// How long a dial may take.
@@ -36,15 +36,16 @@ const DIAL_TIMEOUT: Duration = Duration::from_secs(10);
 
 impl Actor {
     pub(super) fn start_discovery(&mut self) {
-        // A person who joins the topic looks at it. Discovery has to know that before it starts.
+        // If a user has just joined the topic or subscribes to it, the topic is in use and should search often.
+        // Discovery has to know that before it starts.
         if self.attention.notified().now_or_never().is_some() || self.listeners.are_there() {
             self.on_looked_at();
         }
         self.tell_discovery(discovery::Input::Start);
     }
 
-    /// The keys of a private topic have changed. Discovery begins anew, because nothing that it
-    /// knew is of use under other keys.
+    /// Starts discovery afresh after the keys of a private topic have changed, because nothing that it knew is of use
+    /// under other keys. With `None`, the topic has no usable keys, and discovery stays idle.
     pub(super) fn on_epoch(&mut self, keys: Option<Arc<TopicKeys>>) {
         self.keys_over.cancel();
         self.keys_over = CancellationToken::new();
@@ -67,6 +68,7 @@ impl Actor {
         self.show_state();
     }
 
+    /// Tells discovery that the topic is in use, so that it searches more often for a while.
     pub(super) fn on_looked_at(&mut self) {
         self.tell_discovery(discovery::Input::LookedAt);
         self.record_listeners();
@@ -82,6 +84,7 @@ impl Actor {
         }
     }
 
+    /// Gives discovery an input, and carries out its effects.
     pub(super) fn tell_discovery(&mut self, input: discovery::Input) {
         let now = self.ports.clock.now();
         let effects = self.discovery.handle(input, now);
@@ -140,6 +143,7 @@ impl Actor {
             Effect::StartTimer { timer, after_ms } => {
                 self.timers.start(Timer::Discovery(timer), after_ms);
             }
+            // All topics of the node share one schedule, which may delay this timer so that they do not search at once.
             Effect::AwaitTurn {
                 timer,
                 turn,
@@ -160,6 +164,7 @@ impl Actor {
         sources.find(|source| source.kind() == kind).cloned()
     }
 
+    /// Starts a task that asks one source for members. The peers that it finds arrive through the channel `found`.
     fn search(&mut self, source: SourceKind, timeout_ms: Option<u64>) {
         let Some(port) = self.source(source) else {
             return;
@@ -174,6 +179,7 @@ impl Actor {
         self.spawn_for_discovery(searching.instrument(error_span!("search", ?source)));
     }
 
+    /// Starts a task that publishes this node and its neighbours in the DHT, so that other members can find them.
     fn announce(&mut self, minute: u64, neighbours: Vec<PeerId>, timeout_ms: u64) {
         let Some(port) = self.source(SourceKind::Dht) else {
             return;

@@ -8,11 +8,11 @@ use std::collections::VecDeque;
 use kukuri_domain::{EventId, PeerId, SignedEvent, limits::IDS_PER_REQUEST_MAX};
 use kukuri_protocol::session::VerifyToken;
 
-/// Signature checks under way at once: one more than a small machine has cores, so that none of them
-/// idles until the next batch is handed over. What arrives meanwhile forms the next batch.
+/// The most signature checks that run at once. It is one more than a small machine has cores, so that no core idles
+/// until the next batch is handed over. The events that arrive meanwhile form the next batch.
 const VERIFICATIONS_MAX: usize = 3;
 
-/// A batch takes no further arrival once it has this many events: about 15 ms of work.
+/// A batch is closed once it has this many events, which are about 15 ms of work.
 const BATCH_EVENTS: usize = 256;
 
 /// When this many verified events wait for their commit, one check fewer runs at once. The database is behind, and
@@ -22,8 +22,8 @@ const UNCOMMITTED_MANY: usize = 2_048;
 /// No check begins while this many verified events wait for their commit.
 const UNCOMMITTED_MAX: usize = 8_192;
 
-/// No fetch begins while this many events wait for their check. Two full answers keep the cores busy
-/// until the next ones arrive.
+/// No fetch begins while this many events wait for their check. It is the size of two full answers to a fetch, which
+/// keep the cores busy until the next answers arrive.
 const UNVERIFIED_ENOUGH: usize = 2 * IDS_PER_REQUEST_MAX;
 
 /// Events that wait for their signatures to be checked.
@@ -35,11 +35,13 @@ pub(super) struct Unverified {
 /// The fetches and events of a topic that wait for their next step.
 #[derive(Default)]
 pub(super) struct Intake {
-    /// The session has at most four under way with each member.
+    /// The fetches that have not begun. The session keeps at most four outstanding for each member.
     fetches: VecDeque<(PeerId, Vec<EventId>)>,
     unverified: VecDeque<Unverified>,
     unverified_events: usize,
+    /// The number of running signature checks.
     verifications: usize,
+    /// The number of events whose commit has begun and not ended.
     uncommitted: usize,
 }
 

@@ -9,9 +9,9 @@
 //!
 //! A record says for whom this has been done, so the next start continues after a crash.
 //!
-//! The order matters, or an event that is on its way would end in the wrong topic. Events move only after the session
-//! has the new circle and its earlier commits have ended. They are copied only after the plain topic has begun to hand
-//! over new events by the new circle.
+//! The order matters, or an event that is being processed would end up in the wrong topic. Events are moved only after
+//! the circle topic's actor accepts events by the new roles, and its earlier commits have ended. They are copied only
+//! after the plain topic has begun to hand over new events by the new roles.
 
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
@@ -34,7 +34,7 @@ use crate::{
     views::{Arrival, TopicEvent},
 };
 
-/// Events that are moved in one transaction, for which a local post may have to wait.
+/// The number of events that are moved in one transaction. A post of the user may have to wait for one of them.
 const BATCH: u32 = 256;
 
 /// How long the keeper waits after the store has failed.
@@ -50,6 +50,7 @@ impl Keeper {
         }
     }
 
+    /// Catches up with the stored labels, and then applies each new one. Returns only with an error.
     async fn keep(&self, topic: &TopicHandle) -> Result<(), StoreError> {
         topic.follow_labels().await?;
         // An event is committed in the plain topic first, and here afterwards. The last process may have ended in
@@ -67,7 +68,10 @@ impl Keeper {
         }
     }
 
-    /// Moves events and updates the roles in turn, until both agree with the stored labels.
+    /// Brings the circle topic in line with the stored labels.
+    ///
+    /// Two steps alternate until neither changes anything: move the events to match the roles, and compute the roles
+    /// from the labels again. Moving a moderator's labels in or out can change the roles once more.
     async fn follow(&self, topic: &TopicHandle) -> Result<(), StoreError> {
         let mut copied = self.copied.lock().await;
         if copied.is_none() {
@@ -95,6 +99,8 @@ impl Keeper {
             if next == *circle {
                 break;
             }
+            // The roles have changed. Give them to the actor, and wait for the commits that it began under the old
+            // ones.
             let next = Arc::new(next);
             let (reply, answer) = oneshot::channel();
             let circle = next.clone();
@@ -120,15 +126,19 @@ impl Keeper {
         let id = circle.id();
         let aside = circle.id().aside();
         let is_in = |event: &VerifiedEvent| circle.takes(event);
+        // With its arguments swapped, `gained` returns the people who may write less than before.
         let leaving = gained(now, before);
         let mut entering = gained(before, now);
-        // Move events back in first. Moving a flood aside could exceed the quota there, and drop them.
+        // Move events back in first. Moving a spammer's many events aside could exceed the quota there, and so drop the
+        // events that wait to come back.
         self.transfer((aside, id), &entering, true, is_in).await?;
         self.transfer((id, aside), &leaving, true, |event| !is_in(event))
             .await?;
         // An approved person who became a moderator has their posts here already. Only their labels were missing, and
         // those have just been moved back.
         entering.retain(|key| !before.contains_key(key));
+        // Copy the events of the newly approved people from the plain topic, and from the circle topics of the founders
+        // whom the user followed before.
         let keys = &self.plain.keys;
         let mut sources = vec![keys.id];
         for founder in &self.earlier_founders {
@@ -140,7 +150,8 @@ impl Keeper {
         Ok(())
     }
 
-    /// Copies or moves the events of these authors that `is_meant` accepts, in one pass.
+    /// Copies the events of these authors that `is_meant` accepts from one stored topic to another. With `is_move`,
+    /// also removes them from the first.
     async fn transfer(
         &self,
         (from, to): (TopicId, TopicId),
@@ -164,8 +175,8 @@ impl Keeper {
         Ok(())
     }
 
-    /// Reads the record of whose events the circle topic holds. Without a record the circle topic is new, and takes
-    /// over the plain topic's read mark.
+    /// Reads the record of whose events the circle topic holds. Without a record the circle topic is new, and starts
+    /// with the plain topic's read mark, so that copied posts do not all become unread.
     async fn read_copied(&self) -> Result<CircleWriters, StoreError> {
         let ports = &self.plain.ports;
         let plain = self.plain.keys.id;
@@ -188,7 +199,7 @@ impl TopicHandle {
     /// Brings the roles and the events of a circle topic up to its stored labels.
     pub(super) async fn follow_labels(&self) -> Result<(), StoreError> {
         match self.keeper() {
-            // On the heap, since the caller's stack may be small.
+            // Box the large future, because the caller's stack may be small.
             Some(keeper) => Box::pin(keeper.follow(self)).await,
             None => Ok(()),
         }
@@ -207,6 +218,7 @@ async fn send(topic: &TopicHandle, command: Command) -> Result<(), StoreError> {
     sent.map_err(|_| StoreError::Closed)
 }
 
+/// The people whose events belong in the circle topic. The value is `true` for the founder and the moderators.
 fn writers_of(circle: &Circle) -> CircleWriters {
     let roles = circle.roles();
     let writers = roles.filter(|(_, role)| *role != CircleRole::Hidden);
@@ -215,7 +227,7 @@ fn writers_of(circle: &Circle) -> CircleWriters {
         .collect()
 }
 
-/// The keys that may write more than before.
+/// The people who may write more in `now` than in `before`: those who were approved, or became moderators.
 fn gained(before: &CircleWriters, now: &CircleWriters) -> BTreeSet<AuthorId> {
     let keys = now.keys().filter(|&key| now.get(key) > before.get(key));
     keys.copied().collect()

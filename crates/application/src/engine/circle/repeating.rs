@@ -1,14 +1,14 @@
-//! Publishes the user's moderation labels and founder's page again if they were written while the clock was ahead.
+//! Publishes the user's moderation labels and founder's page again if a wrong clock has dated them in the future.
 //!
-//! Members refuse an event until its time has come, so such an approval or page would have no effect yet. The circle
-//! topic's keeper calls this at its start and after each new label.
+//! Members refuse an event until its time has come, so such an approval or page would have no effect yet. The task
+//! `keeper` calls this when it starts and after each new label.
 
 use kukuri_domain::event::Draft;
 
 use crate::engine::handle::{Keeper, PostError, TopicHandle};
 
 impl TopicHandle {
-    /// Publishes a copy with the present time of each own label or page that is dated ahead, once for each.
+    /// For each label or page of the user that is dated in the future, publishes one copy with the present time.
     pub(super) async fn repeat_early_events(&self, keeper: &Keeper) -> Result<(), PostError> {
         let _one_at_a_time = keeper.writing.lock().await;
         let circle = keeper.circle();

@@ -1,8 +1,9 @@
 //! Lets the members of a private topic find a device that has lost touch with them (ADR 0061).
 //!
 //! A device that was restored from a backup may lack the topic's present secret, so it cannot find the members. Instead
-//! it publishes a *call* in the DHT and on the LAN: its endpoint, signed with its member key or the owner key. The
-//! members read the calls now and then, and dial the caller.
+//! it publishes a *call* in the DHT and on the LAN: its endpoint, signed with its person's key for this topic (the
+//! member key) or with the key that founded the topic (the owner key). The members read the calls now and then, and
+//! dial the caller.
 //!
 //! This module decides how often calls are written and read. It must never judge a call or dial: the membership does.
 
@@ -30,31 +31,32 @@ use tracing::{Instrument as _, error_span};
 use super::rendezvous::{STEP_TIMEOUT_MS, within_limit};
 use crate::ports::{Clock, PeerSource, Priority, Query, SourceError};
 
-/// Pauses between the readings after a start, or after the last neighbour went, in seconds. They follow
-/// 10, 30, 60 and 90 s after the first.
+/// Pauses in seconds between the readings after the topic has started or has lost its last neighbour. The readings then
+/// come 10, 30, 60 and 90 s after the first.
 const BURST_PAUSES_SECS: &[u64] = &[10, 20, 30, 30];
 
-/// The pauses after a neighbour has connected whom the log does not name. These readings follow 1, 3, 7, 15, 30, 60 and
-/// 90 s after the first.
+/// Pauses in seconds between the readings after a neighbour has connected that the membership log does not name. The
+/// readings then come 1, 3, 7, 15, 30, 60 and 90 s after the first.
 const EAGER_PAUSES_SECS: &[u64] = &[1, 2, 4, 8, 15, 30, 30];
 
 /// Time between two regular readings, in milliseconds. The node's schedule may put one off.
 const READ_EVERY_MS: u64 = 20 * 60_000;
 
-/// Time until the first regular reading. It is short, so that the turns of ten topics are spread over
-/// the first period, and not over the second.
+/// Time until the first regular reading. The node's schedule delays readings to spread its topics over time. Starting
+/// early lets it fit ten topics into the first `READ_EVERY_MS`.
 const FIRST_TURN_MS: u64 = 3 * 60_000;
 
-/// Time between two writes of a call on its first day, and afterwards.
+/// Time between two writes of a call during its first day.
 const FIRST_DAY_PERIOD: Duration = Duration::from_secs(10 * 60);
+/// Time between two writes of a call after its first day.
 const LATER_PERIOD: Duration = Duration::from_secs(60 * 60);
 
 const DAY_MS: u64 = 24 * 60 * 60_000;
 
-/// Pause after a write that failed. It doubles up to the period.
+/// Pause after a write that failed. It doubles with each failure, up to the regular time between two writes.
 const WRITE_RETRY: Duration = Duration::from_secs(10);
 
-/// Calls that may wait for the membership. A reading waits for room.
+/// Capacity of the channel that takes found calls to the membership. A reading waits while the channel is full.
 const FOUND_CAPACITY: usize = 16;
 
 /// Runs the tasks for the calls of one topic. Dropping it ends them.
@@ -62,13 +64,16 @@ pub(super) struct Calls {
     sources: Vec<Arc<dyn PeerSource>>,
     clock: Arc<dyn Clock>,
     schedule: Arc<Mutex<Schedule>>,
-    /// Present while this device is in.
+    /// `Some` while this device is a member of the topic.
     board: Option<Board>,
+    /// The call that this device publishes, if any.
     own: Option<OwnCall>,
-    /// Each change makes every source read.
+    /// Sending on this channel makes every source read the calls.
     due: watch::Sender<()>,
     tasks: JoinSet<()>,
+    /// The task that triggers a series of readings in quick succession.
     burst: Option<AbortHandle>,
+    /// The task that keeps this device's call published.
     writer: Option<AbortHandle>,
     finder: mpsc::Sender<Call>,
     found: mpsc::Receiver<Call>,
@@ -99,7 +104,7 @@ impl Calls {
         }
     }
 
-    /// Reads and writes while the membership is in, and at no other time.
+    /// Starts the tasks when this device becomes a member of the topic, and stops them when it no longer is one.
     pub(super) fn follow(&mut self, membership: &Membership) {
         if self.sources.is_empty() || membership.is_in() == self.board.is_some() {
             return;
@@ -111,7 +116,7 @@ impl Calls {
         }
     }
 
-    /// Publishes this call from now on, or none.
+    /// Publishes this call from now on. `None` stops publishing.
     pub(super) fn publish(&mut self, own: Option<OwnCall>) {
         self.own = own;
         if let Some(writer) = self.writer.take() {
@@ -132,13 +137,13 @@ impl Calls {
         self.begin_burst(EAGER_PAUSES_SECS);
     }
 
-    /// Writes and reads again at once.
+    /// Publishes this device's call and reads the others' again at once, because addresses may have changed.
     pub(super) fn network_changed(&mut self) {
         self.publish(self.own);
         self.read_soon();
     }
 
-    /// The next call that a source has found. A call may come again. Cancel-safe.
+    /// The next call that a source has found. The same call may be returned more than once. Cancel-safe.
     pub(super) async fn found(&mut self) -> Call {
         loop {
             tokio::select! {
@@ -154,6 +159,7 @@ impl Calls {
         }
     }
 
+    /// Triggers a reading now and after each of the pauses. Replaces the series that is running.
     fn begin_burst(&mut self, pauses_secs: &'static [u64]) {
         if let Some(burst) = self.burst.take() {
             burst.abort();
@@ -170,6 +176,7 @@ impl Calls {
         }
     }
 
+    /// Starts a reading task for each source, the regular schedule, and the publishing of this device's call.
     fn open(&mut self, keys: TopicKeys) {
         let board = Board {
             keys: Arc::new(keys),
@@ -260,6 +267,8 @@ impl Board {
         Ok(())
     }
 
+    /// Keeps this device's call published in all sources. mDNS needs to be told only once, while a record in the DHT
+    /// has to be written again regularly.
     async fn keep_written(self, sources: Vec<Arc<dyn PeerSource>>, own: OwnCall) {
         let board = &self;
         join_all(sources.iter().map(|source| async move {
@@ -273,7 +282,7 @@ impl Board {
     }
 
     async fn write_regularly(&self, source: &dyn PeerSource, own: OwnCall) {
-        // The user is likely to wait for the first one.
+        // The first write has priority, because the user is probably waiting to be found.
         let priority = Priority::foreground();
         let mut retry = WRITE_RETRY;
         loop {

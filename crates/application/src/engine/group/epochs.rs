@@ -1,11 +1,11 @@
 //! Joins the gossip topics of a private topic's epochs, and merges them into one stream of events for the session.
 //!
 //! An *epoch* is the period in which the members use one secret, and each has its own gossip topic. A device may follow
-//! several while the members move from one to the next. The session gets the decrypted messages of all of them, but
-//! only the neighbours of the present one.
+//! several while the members move from one to the next. The *session*, which is the state machine that exchanges the
+//! topic's posts, gets the decrypted messages of all of them, but only the neighbours of the present one.
 //!
-//! Two things must never get through: a request from a device that is not in the topic, and anything but membership
-//! statements from an epoch that is *over*, which means that a removed device knows its secret.
+//! Two things must never get through. One is a request from a device that is not a member. The other is anything but
+//! statements of the membership log from an epoch that is *over*, which means that a removed device knows its secret.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -29,18 +29,18 @@ use crate::{
     ports::{PeerEvent, TopicLink, TopicNetwork},
 };
 
-/// The epochs that a membership wants to be followed.
+/// The epochs whose gossip topics the membership wants this device to join.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Following {
-    /// The first is the best.
+    /// The epochs in order of preference.
     pub(super) epochs: Vec<Followed>,
-    /// Where own posts go; they wait while there is none.
+    /// The epoch in which the user's posts are sent. With `None`, no epoch is safe, and the posts wait.
     pub(super) talks_in: Option<EventId>,
     /// Raised to make the task leave all gossip topics and join them again.
     pub(super) tries: u64,
 }
 
-/// A neighbour came in an epoch, or went.
+/// A neighbour has connected or disconnected in the gossip topic of an epoch.
 #[derive(Debug)]
 pub(super) struct NeighbourNews {
     pub(super) epoch: EventId,
@@ -52,22 +52,24 @@ pub(super) struct NeighbourNews {
 pub(super) struct Epochs {
     pub(super) network: Arc<dyn TopicNetwork>,
     pub(super) wanted: watch::Receiver<Following>,
-    /// The devices that are in the topic.
+    /// The endpoints of the members' devices.
     pub(super) places: watch::Receiver<Arc<BTreeSet<PeerId>>>,
     pub(super) current: Current,
+    /// The channel to the topic's actor, which runs the session.
     pub(super) topic: mpsc::Sender<PeerEvent>,
+    /// The channel to the membership.
     pub(super) neighbours: mpsc::Sender<NeighbourNews>,
     pub(super) presence: mpsc::Sender<PresenceInput>,
 }
 
-/// One gossip topic.
+/// The joined gossip topic of one epoch.
 struct Joined {
     id: EventId,
     keys: Arc<EpochKeys>,
     link: TopicLink,
     /// See [`Followed::is_over`].
     is_over: bool,
-    /// Each with whether it opened the connection.
+    /// The neighbours in this epoch. The value is `true` if the neighbour opened the connection.
     neighbours: BTreeMap<PeerId, bool>,
 }
 
@@ -120,11 +122,13 @@ impl Epochs {
     /// Joins and leaves gossip topics to match `wanted`, and tells the session of a new present epoch and its
     /// neighbours.
     async fn follow(&mut self, followed: &mut Joint, wanted: Following) -> Result<(), Ended> {
+        // The present epoch is the one to send in. Without one, the session still listens in the best safe epoch.
         let best = wanted.epochs.iter().find(|epoch| !epoch.is_over);
         let present = wanted.talks_in.or(best.map(|epoch| epoch.id));
         let may_talk = wanted.talks_in.is_some();
         let is_anew = wanted.tries != followed.tries;
         let has_moved = present != followed.present;
+        // The order of the steps matters. First stop the session from sending, and take its old neighbours away.
         if followed.may_talk && !may_talk {
             followed.may_talk = false;
             self.notify(PeerEvent::MayTalk(false)).await?;
@@ -135,6 +139,7 @@ impl Epochs {
             }
         }
 
+        // Then leave the gossip topics that are no longer wanted, and join the new ones.
         let is_kept =
             |joined: &Joined| !is_anew && wanted.epochs.iter().any(|epoch| epoch.id == joined.id);
         for joined in followed.joined.extract_if(.., |joined| !is_kept(joined)) {
@@ -163,6 +168,7 @@ impl Epochs {
             }
         }
 
+        // Last, give the session the new keys and neighbours, and let it send again.
         followed.tries = wanted.tries;
         if has_moved {
             followed.present = present;
@@ -181,7 +187,8 @@ impl Epochs {
         Ok(())
     }
 
-    /// Handles an event of the gossip topic of epoch `id`, and passes it to the session if it may see it.
+    /// Handles an event of the gossip topic of epoch `id`. The membership hears of the neighbours of every epoch, and
+    /// the session only of those of the present one.
     async fn take(&self, followed: &mut Joint, id: EventId, event: PeerEvent) -> Result<(), Ended> {
         let is_present = followed.present == Some(id);
         let Some(joined) = followed.joined.iter_mut().find(|joined| joined.id == id) else {
@@ -211,6 +218,7 @@ impl Epochs {
                 is_direct,
                 payload,
             } => {
+                // A message is either for the session, or a presence frame, which says who is online or typing.
                 let opened = wire::open(&joined.keys, &payload);
                 if opened.is_err()
                     && let Ok(frame) = PresenceFrame::open(&joined.keys, &payload)
@@ -221,7 +229,8 @@ impl Epochs {
                     }
                     return Ok(());
                 }
-                // A message that cannot be decrypted goes on as an empty one, which the session counts as foreign.
+                // A message that cannot be decrypted is passed on as an empty one, so that the session counts it as not
+                // belonging to the topic.
                 let payload = opened.map_or_else(|_| Bytes::new(), Bytes::from);
                 // A removed device can still write in an epoch that is over, so drop all but statements. The posts that
                 // other members sent there arrive later by sync.
@@ -235,7 +244,7 @@ impl Epochs {
                 })
                 .await
             }
-            // Dropping a request refuses it.
+            // Refuse a request from a device that is not a member, by dropping it.
             PeerEvent::Request(incoming) if !self.places.borrow().contains(&incoming.peer) => {
                 tracing::debug!(peer = %incoming.peer.short(), "somebody without a place asks");
                 Ok(())
@@ -246,10 +255,12 @@ impl Epochs {
         }
     }
 
+    /// Sends an event to the session.
     async fn notify(&self, event: PeerEvent) -> Result<(), Ended> {
         self.topic.send(event).await.map_err(|_| Ended)
     }
 
+    /// Tells the membership that a neighbour has come or gone.
     async fn tell_of_neighbour(
         &self,
         epoch: EventId,
@@ -264,9 +275,11 @@ impl Epochs {
 /// The epochs that are joined at the moment.
 struct Joint {
     joined: Vec<Joined>,
-    /// The one whose neighbours the session has.
+    /// The present epoch, whose neighbours the session has been given.
     present: Option<EventId>,
+    /// Whether the session was last told that it may send.
     may_talk: bool,
+    /// The last value of `Following::tries` that was acted on.
     tries: u64,
 }
 
@@ -282,6 +295,7 @@ impl Joint {
     }
 }
 
+/// Whether a decrypted message is a statement of the membership log.
 fn is_statement(payload: &[u8]) -> bool {
     match GossipFrame::decode(payload) {
         Ok(GossipFrame::Event(event)) => {

@@ -1,6 +1,7 @@
 //! A source for discovery that names the devices in a private topic's membership log.
 //!
-//! It must never name a device that was removed: a dial would tell that device which epoch the topic is in.
+//! It must never name a device that was removed. A dial would tell that device which secret (*epoch*) the topic uses
+//! now.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -14,12 +15,13 @@ use crate::ports::{
     Announced, Announcement, Candidate, CandidateStream, PeerSource, Query, SourceError,
 };
 
-/// Devices that are tried in one search.
+/// The most devices that one search returns.
 const TRIED_MAX: usize = 16;
 
-/// Takes the place of the remembered peers in a private topic: the log knows them all.
+/// Replaces the source of remembered peers in a private topic, because the membership log names every member's device.
 pub(super) struct MembersSource {
     pub(super) local: PeerId,
+    /// The endpoints of the members' devices.
     pub(super) places: watch::Receiver<Arc<BTreeSet<PeerId>>>,
 }
 

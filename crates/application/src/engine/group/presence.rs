@@ -1,4 +1,5 @@
-//! Tells the members of one private topic that this device is online, typing or has read, and hears the same of them.
+//! Tells the members of one private topic whether this device is online, whether its user is typing and how far they
+//! have read. It also receives the same reports from the members.
 //!
 //! The rules are in the state machine `Presence`. This task sends its frames by gossip, and copies its state to the
 //! node's `PresenceBoard`, where front ends read it. It must never hold up the topic, so senders drop an input if its
@@ -26,13 +27,14 @@ use crate::engine::{
     presence::{PersonDevice, PresenceBoard, SAVE_EVERY_MS, Sharing, TopicPresence},
 };
 
-/// Inputs that may wait: the reports of a large topic, which all answer one request.
+/// Capacity of the channel of inputs. It has room for the reports of all members of a large topic, who answer a request
+/// at the same time.
 pub(super) const INPUTS_CAPACITY: usize = 256;
 
-/// Least time between two rounds. It bounds the work and the events that a flood of frames causes.
+/// The shortest time between two calls of `round`. It bounds the work and the events that a flood of frames causes.
 const ROUND_PAUSE: Duration = Duration::from_millis(50);
 
-/// Time for a goodbye to leave before the connections close.
+/// How long to wait after sending the frame that says "going offline", so that it leaves before the connections close.
 const GOODBYE_PAUSE: Duration = Duration::from_millis(100);
 
 /// How long the endpoint may take to notice its addresses after a change of the network.
@@ -44,9 +46,10 @@ const NETWORK_CHECK_MS: u64 = 1_000;
 /// The member devices of the topic, and those that this device is connected to.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) struct Peers {
-    /// Empty while this device is not in the topic.
+    /// The members' devices. Empty while this device is not a member.
     members: BTreeSet<PersonDevice>,
-    /// In any epoch, so that nobody goes offline while the topic moves to the next one.
+    /// The neighbours in any epoch (a period with one secret), so that nobody shows as offline while the topic changes
+    /// its secret.
     neighbours: BTreeSet<PeerId>,
 }
 
@@ -80,12 +83,14 @@ pub(super) struct PresenceActor {
     topic: TopicId,
     board: Arc<PresenceBoard>,
     channels: Channels,
+    /// The user's settings for sharing typing and read marks, and until when the user counts as active.
     sharing: watch::Receiver<Sharing>,
     presence: Presence,
     /// The epoch in which frames go out.
     epoch: Option<EventId>,
-    /// Until when the machine's network is checked in each round.
+    /// Until this monotonic time, each round checks whether the machine has lost its network.
     checks_network_until_ms: u64,
+    /// When to store next the times at which members were last seen.
     save_at_ms: Option<u64>,
     saving: JoinSet<()>,
 }
@@ -111,6 +116,7 @@ impl PresenceActor {
         }
     }
 
+    /// Runs until `over` is cancelled, and then tells the members that this device goes offline.
     pub(super) async fn run(mut self, over: CancellationToken) {
         over.run_until_cancelled(self.serve()).await;
         if let Some(goodbye) = self.presence.goodbye(self.ports.clock.now()) {
@@ -145,7 +151,8 @@ impl PresenceActor {
         }
     }
 
-    /// Takes all that has changed, and does what is due. Returns the time of the next round.
+    /// Gives the state machine all changes and inputs, sends the frames that are due, and publishes the result. Returns
+    /// the monotonic time at which the next round is due, if one is.
     async fn round(&mut self, inputs: Vec<PresenceInput>) -> Option<u64> {
         let Peers {
             members,
@@ -166,10 +173,12 @@ impl PresenceActor {
         self.presence.set_peers(endpoints, &neighbours, now);
         let people = members.iter().map(|it| (it.endpoint, it.person));
         self.presence.set_people(people.collect());
+        // After a change of epoch, tell the members again under the new secret that this device is online.
         let epoch = self.channels.following.borrow_and_update().talks_in;
         if std::mem::replace(&mut self.epoch, epoch) != epoch {
             self.presence.announce(now);
         }
+        // Sharing is mutual: a user who does not share read marks or typing does not see those of others either.
         let sharing = *self.sharing.borrow_and_update();
         let is_shared = |frame: &PresenceFrame| {
             sharing.reading || !matches!(frame.body, PresenceBody::Read { .. })
@@ -209,7 +218,7 @@ impl PresenceActor {
             if is_typing {
                 shown.typing.insert(device.person);
             }
-            // An earlier release reports typing but not activity, so typing counts as being active.
+            // A peer that runs an older version reports typing but not activity, so typing counts as being active.
             if is_typing || self.presence.is_active(device.endpoint, now) {
                 shown.active.insert(device.person);
             }
@@ -228,7 +237,8 @@ impl PresenceActor {
         deadlines.into_iter().flatten().min()
     }
 
-    /// Without a network, keeps only the neighbours on this machine. QUIC would take 30 s to give up the others.
+    /// If the machine has no network, keeps only the neighbours on this machine. QUIC would take 30 s to give up on the
+    /// others, who would show as online meanwhile.
     async fn drop_unreachable(&mut self, neighbours: &mut BTreeSet<PeerId>) {
         let network = &self.ports.network;
         if neighbours.is_empty() || !network.status().await.is_without_network() {
@@ -262,6 +272,7 @@ impl PresenceActor {
         }
     }
 
+    /// Encrypts a frame and sends it by gossip. Drops it while no epoch is safe to send in.
     async fn send(&self, frame: &PresenceFrame) {
         let keys = {
             let following = self.channels.following.borrow();

@@ -1,8 +1,9 @@
 //! Carries the questions that the devices of a private topic ask each other directly, outside gossip.
 //!
-//! A device asks to be let in, asks for the secret of an epoch, or compares membership logs. This module converts
-//! between the network's types and those of the membership, and drops statements whose signature is wrong. It must
-//! never decide who gets an answer: the membership does.
+//! A device asks to be let in, asks for one of the topic's secrets (each *epoch* has one), or compares membership logs.
+//! A log consists of signed *statements*, such as invites and removals. This module converts between the network's
+//! types and those of the membership, and drops statements whose signature is wrong. It must never decide who gets an
+//! answer: the membership does.
 
 use std::collections::HashSet;
 
@@ -17,7 +18,7 @@ use crate::ports::{
 /// Up to this many statements are verified on the async runtime. More go to a blocking thread.
 const CHECKED_HERE_MAX: usize = 16;
 
-/// Most exchanges in one comparison of logs. Another is needed when the missing statements do not fit into one.
+/// The most exchanges in one comparison of logs. Another is needed when the missing statements do not fit into one.
 const EXCHANGES_MAX: usize = 8;
 
 /// Verifies the signatures of these events, and drops the invalid ones.
@@ -62,7 +63,8 @@ pub(super) fn reply_of(
     }
 }
 
-/// Builds this side of a comparison of logs. The peer can get `statements`. It will not send those in `held`.
+/// Builds this device's side of a comparison of logs. It offers `statements` to the peer, and tells the peer not to
+/// send the statements in `held`.
 pub(super) fn log_of(statements: Vec<VerifiedEvent>, held: Vec<EventId>) -> GroupLog {
     let statements: Vec<SignedEvent> = statements
         .into_iter()
@@ -83,7 +85,8 @@ pub(super) struct Asked {
     pub(super) addresses: Vec<PeerAddress>,
 }
 
-/// Asks a device. `log` is what this one has on its disk. `None` if it was not reached.
+/// Asks a device a question. `log` is the membership log as this device has stored it. Returns `None` if the device was
+/// not reached.
 pub(super) async fn ask(
     network: &dyn TopicNetwork,
     asked: Asked,
@@ -95,8 +98,8 @@ pub(super) async fn ask(
         peer,
         addresses,
     } = asked;
-    // A request to enter goes to whoever is listed for the invite, which can be a stranger. So offer only the `Join`,
-    // and not the log that this device may have from an earlier membership.
+    // A request to enter goes to any peer that has listed itself as a member for the invite, and that can be a
+    // stranger. So offer only the `Join`, and not the log that this device may have from an earlier membership.
     let log = match &question {
         Question::Enter(join) => vec![join.clone().into_signed()],
         _ => log,
@@ -114,6 +117,8 @@ pub(super) async fn ask(
             })
         }
     };
+    // Repeat the exchange until the peer has sent every statement that this device lacks. `give` collects them. If a
+    // later exchange fails, those that have arrived are still returned.
     let mut statements = log;
     let mut question = question;
     let mut give = Vec::new();
@@ -143,7 +148,8 @@ pub(super) async fn ask(
             Err(GroupError::Network(_)) => break,
         }
     }
-    // Each side has what the other one had, so nothing is left to give.
+    // The exchanges also sent the peer what it lacked. Report every statement as held by the peer, so that the
+    // membership sends nothing more.
     let held = statements.iter().map(SignedEvent::id).collect();
     Some(Answer::Log { give, held })
 }

@@ -39,31 +39,34 @@ use crate::{
 /// previous slot for the first 15 minutes. So any period below that leaves no gap.
 const RELIST_PERIOD: Duration = Duration::from_secs(10 * 60);
 
-/// Pause after a listing that failed. It doubles up to the period.
+/// Pause after a listing that failed. It doubles with each failure, up to `RELIST_PERIOD`.
 const RELIST_RETRY: Duration = Duration::from_secs(30);
 
 /// Pauses between a newcomer's searches, in seconds. The last one repeats.
 const SEARCH_PAUSES_SECS: [u64; 5] = [3, 10, 30, 60, 90];
 
-/// Searches that run in the foreground, because the user is likely to wait for them.
+/// The number of a newcomer's first searches that get priority, because the user is probably waiting for them.
 const FOREGROUND_SEARCHES: usize = 2;
 
-/// Limit of one step of a source, in milliseconds.
+/// Timeout of one search or write at a source, in milliseconds.
 pub(super) const STEP_TIMEOUT_MS: u64 = 5_000;
 
-/// Different peers that one source may name for one invite. Any holder of the ticket can list any peer.
+/// The most distinct peers that are accepted from one source for one invite. Anybody who has the invite can list any
+/// number of peers.
 const FOUND_PEERS_MAX: usize = 128;
 
-/// Peers that may wait for the membership. A search waits for room.
+/// Capacity of the channel that takes found peers to the membership. A search waits while the channel is full.
 const FOUND_CAPACITY: usize = 16;
 
-/// The public key of an invite, and its end.
+/// The public key of an invite, and the time at which it expires.
 type Invite = (InviteKey, UnixMs);
 
 /// What this device does at a rendezvous point.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Role {
+    /// Lists itself there, to be found.
     Member,
+    /// Searches there for members.
     Newcomer,
 }
 
@@ -101,8 +104,8 @@ impl Rendezvous {
         }
     }
 
-    /// Starts and stops tasks to match the membership: a listing for each open invite, and a search for the invite with
-    /// which this device waits to be let in.
+    /// Starts and stops tasks to match the membership. A member lists itself for each invite that can still be used,
+    /// and a newcomer searches for the invite with which it waits to be let in.
     pub(super) fn follow(&mut self, membership: &Membership) {
         if self.sources.is_empty() {
             return;
@@ -113,8 +116,10 @@ impl Rendezvous {
         self.attend(open.into_iter().map(invite), waiting.map(invite));
     }
 
+    /// Keeps one task running for each unexpired invite in `open` and `waiting`, and aborts all others.
     fn attend(&mut self, open: impl IntoIterator<Item = Invite>, waiting: Option<Invite>) {
         let now = self.clock.now().unix;
+        // Only simulations switch this safeguard off.
         let is_usable = |(_, end): &Invite| now < *end && Safeguard::Rendezvous.is_on();
         let listed = open.into_iter().filter(is_usable);
         let sought = waiting.filter(is_usable);
@@ -144,7 +149,8 @@ impl Rendezvous {
         }
     }
 
-    /// The next peer that is listed for the waiting join. A peer may come again. Cancel-safe.
+    /// The next peer that is listed for the invite with which this device waits. The same peer may be returned more
+    /// than once. Cancel-safe.
     pub(super) async fn found(&mut self) -> PeerId {
         loop {
             tokio::select! {
@@ -188,7 +194,7 @@ struct RendezvousPoint {
 }
 
 impl RendezvousPoint {
-    /// Uses all sources side by side until the invite ends.
+    /// Uses all sources side by side until the invite expires.
     async fn run(self, role: Role, sources: Vec<Arc<dyn PeerSource>>) {
         let point = &self;
         let all = join_all(sources.iter().map(|source| async move {
@@ -206,8 +212,8 @@ impl RendezvousPoint {
         }
     }
 
-    /// Waits for the invite's end. Reads the clock again now and then, because timers stand still while
-    /// the machine sleeps.
+    /// Waits until the invite expires. Reads the wall clock again now and then, because timers stand still while the
+    /// machine sleeps.
     async fn ended(&self) {
         loop {
             let left_ms = self.end.0.saturating_sub(self.clock.now().unix.0);
@@ -243,7 +249,8 @@ impl RendezvousPoint {
         // Nobody closes the semaphore.
         let _turn = self.turn.acquire().await;
         let now = self.clock.now().unix;
-        // The log names the other members already, so nobody reads what the source finds.
+        // An announcement also reports the peers that it comes across. A member has them in its membership log already,
+        // so the receiver is dropped.
         let (finder, _) = mpsc::channel(1);
         let announcement = Announcement {
             topic: self.keys.clone(),

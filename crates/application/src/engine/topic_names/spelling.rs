@@ -1,16 +1,16 @@
 //! The name of a topic as its founder typed it, such as `Family Photos` with its capitals.
 //!
-//! The membership log and the invite have only the normalised name, and released nodes refuse any other form. So a
-//! private topic keeps the spelling in its key-value store. Every member can write that entry, so a spelling of another
-//! name must never be accepted.
+//! The membership log and the invite have only the normalised name, and peers that run older versions refuse any other
+//! form. So a private topic keeps the spelling in its key-value store. Every member can write that entry, so a spelling
+//! of another name must never be accepted.
 
 use kukuri_domain::{TopicName, limits::TOPIC_NAME_CHARS_MAX};
 
 /// The key of the entry. Lists of entries and their events leave it out.
 pub const SPELLING_KEY: &str = ".kukuri/spelling";
 
-/// Removes a leading `#` and extra spaces from `typed`. Returns `None` if it spells another name, is too long, or
-/// equals the normalised name.
+/// The spelling to store for `name`: `typed` without a leading `#` and extra spaces. Returns `None` if it spells
+/// another name, is too long, or equals the normalised name.
 pub fn spelling_of(name: &TopicName, typed: &str) -> Option<String> {
     if typed.parse::<TopicName>().ok()? != name.current() {
         return None;

@@ -7,7 +7,7 @@ use std::{
 
 use kukuri_domain::{TopicId, TopicName};
 
-/// The names under which private topics were founded. They never change, and finding one reads all logs.
+/// The names under which private topics were founded. They never change, and looking one up reads all membership logs.
 #[derive(Default)]
 pub(crate) struct FoundedNames(Mutex<HashMap<TopicId, TopicName>>);
 

@@ -1,7 +1,7 @@
 //! Derives and caches the safety words of invites, which two people compare by voice to rule out an impostor.
 //!
-//! Deriving them takes tens of milliseconds. So it must never run on an async thread, and never for a request whose
-//! answer nobody looks at.
+//! Deriving them takes tens of milliseconds. So it must never run on an async thread, and never for a request that does
+//! not show them.
 
 use std::collections::HashMap;
 
@@ -13,7 +13,7 @@ use tokio::{sync::Mutex, task::spawn_blocking};
 
 use crate::Failure;
 
-/// Far more than the open requests of one person. A full cache is emptied.
+/// The size at which the cache is emptied. It is far more than the invites that one person has waiting.
 const CACHED_MAX: usize = 256;
 
 /// A cache of the safety words that the lists of topics and requests show again and again.

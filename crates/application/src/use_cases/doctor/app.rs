@@ -12,6 +12,7 @@ use crate::{
     views::SiteObservation,
 };
 
+/// Judges what the probe saw at the static `host`. `has_relay` says whether the check of the relays has passed.
 pub(super) fn judge(host: Result<SiteObservation, BrowserProblem>, has_relay: bool) -> Outcome {
     let unusable = |problem: BrowserProblem| Finding::AppUnusable {
         why: Problem::from(problem).words(),
@@ -20,7 +21,7 @@ pub(super) fn judge(host: Result<SiteObservation, BrowserProblem>, has_relay: bo
         Err(problem @ (BrowserProblem::PublicUrlFirst | BrowserProblem::ModeWithoutRelays)) => {
             Outcome::skipped(unusable(problem))
         }
-        // The check of the relay names the cause.
+        // No cause is named here, because the check of the relays has named it.
         _ if !has_relay => Outcome::fails(unusable(BrowserProblem::NoRelayForPhones)),
         Err(problem) => Outcome::fails(unusable(problem)).with_cause(Cause::WebApp),
         Ok(host) if host.is_behind => Outcome::warn(Finding::AppBehind { url: host.url }),

@@ -93,8 +93,8 @@ pub(super) fn files(room: &FileRoom) -> Option<Outcome> {
     (room.usage.bytes > 0).then(|| Outcome::ok(Finding::FilesFit { size, most }))
 }
 
-/// Whether others can reach a node that listens on `listen`. `usual` is the address from which this machine reaches
-/// others, or `None` if that need not be checked.
+/// Whether others can reach a node that listens on `listen`. `usual` is this machine's address on its default route, or
+/// `None` if that need not be checked.
 pub(super) fn listening(listen: &[SocketAddr], usual: Option<IpAddr>) -> Outcome {
     let Some(first) = listen.first() else {
         return Outcome::skipped(Finding::AnyPort);
@@ -138,6 +138,7 @@ pub(super) fn ports(tried: impl Iterator<Item = (SocketAddr, io::Result<()>)>) -
 /// called wrong.
 pub(super) fn clock(view: &ClockView) -> Outcome {
     let Some(dispute) = &view.dispute else {
+        // No member's clock disagrees. If no member has reported its time, go by the system's time service.
         return match (view.members, view.is_synchronised) {
             (0, None) => Outcome::skipped(Finding::ClockNotCompared),
             (0, Some(true)) => Outcome::ok(Finding::ClockSynchronised),
@@ -148,6 +149,8 @@ pub(super) fn clock(view: &ClockView) -> Outcome {
     let time = short(dispute.ahead_ms.unsigned_abs());
     let members = dispute.members;
     let of = view.members;
+    // `is_wrong` says that this machine's clock is clearly the wrong one. `members` of the `of` members disagree with
+    // it.
     let is_wrong = dispute.suspect == Suspect::Ours;
     let finding = match (dispute.suspect, dispute.ahead_ms > 0) {
         (Suspect::Theirs, _) => Finding::ClocksOfOthers { time, members, of },
@@ -164,6 +167,7 @@ pub(super) fn clock(view: &ClockView) -> Outcome {
             is_wrong,
         },
     };
+    // The check fails only if this clock is wrong by so much that events are refused, by the members or by this node.
     let outcome = match (dispute.suspect, dispute.effect) {
         (Suspect::Theirs, _) => Outcome::ok(finding),
         (Suspect::Ours, ClockEffect::Refused | ClockEffect::Unseen) => Outcome::fails(finding),
@@ -172,7 +176,7 @@ pub(super) fn clock(view: &ClockView) -> Outcome {
     outcome.with_cause(diagnosis::own_clock(view).unwrap_or(Cause::ClockOfMember))
 }
 
-/// Whether this device belongs to these private topics; `None` if there are none.
+/// Whether this device is a member of each of these private topics, and has its secret. `None` if there are no topics.
 pub(super) fn private_topics<'a>(
     topics: impl Iterator<Item = (&'a TopicName, Standing, Epoch)>,
 ) -> Option<Outcome> {
@@ -187,6 +191,7 @@ pub(super) fn private_topics<'a>(
             return Some(outcome.with_cause(cause.unwrap_or(Cause::NotInTopic)));
         }
         joined += 1;
+        // The epoch counts the topic's secrets, and is 0 while this device has none.
         if epoch == Epoch(0) {
             without_secret.get_or_insert(topic);
         }
@@ -237,7 +242,8 @@ pub(super) fn udp_by_tcp(error: Option<io::Error>, is_configured: bool) -> Outco
     }
 }
 
-/// Lowers a failure of UDP to a warning if a relay works. Invites and remembered members are then still reached.
+/// Lowers a failure of UDP to a warning if a relay works. The members that an invite names, and those that were met
+/// before, can then still be reached through the relay.
 pub(super) fn udp_beside_relay(udp: Outcome, has_relay: bool) -> Outcome {
     match udp.finding {
         Finding::UdpBlocked | Finding::NoInternet { .. } if has_relay => {

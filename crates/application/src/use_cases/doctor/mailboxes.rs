@@ -13,7 +13,8 @@ use crate::{
     views::{AuthorView, MailboxRelay, MailboxRelayState, TopicView},
 };
 
-/// One outcome for each relay, then those of the topics. Empty without a mailbox or a proposal.
+/// One outcome for each relay, followed by those about single topics. Empty if no topic has a mailbox or a proposal for
+/// one.
 pub(super) fn judge(topics: &[TopicView], now: UnixMs) -> Vec<Outcome> {
     let mut relays = BTreeMap::new();
     let mut of_topics = Vec::new();
@@ -24,6 +25,7 @@ pub(super) fn judge(topics: &[TopicView], now: UnixMs) -> Vec<Outcome> {
         };
         let topic = || view.name.clone();
         let all = mailbox.relays.iter();
+        // A relay that is `Clearing` is no longer used, so it is not judged.
         let used = all.filter(|relay| relay.state != MailboxRelayState::Clearing);
         relays.extend(used.map(|relay| (&relay.url, relay)));
         count += mailbox.waiting;

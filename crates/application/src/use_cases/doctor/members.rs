@@ -13,10 +13,11 @@ use crate::{
     views::TopicView,
 };
 
-/// Most topics that the node is asked to explain. The first ones are enough to find a problem.
+/// The most topics that the node is asked to explain. The first ones are enough to find a problem.
 const ASKED_MAX: usize = 16;
 
-/// Checks whether members are connected. If any topic has one, the node works, and an empty topic is no fault.
+/// Checks whether members are connected. If any topic has a connected member, the node works, and it is no fault that
+/// other topics have none.
 pub(super) async fn connected(client: &dyn NodeReports, topics: &[TopicView]) -> Outcome {
     let has_members = topics.iter().filter(|topic| topic.neighbours > 0).count();
     let mut found: Option<(TopicName, Diagnosis)> = None;
@@ -31,6 +32,7 @@ pub(super) async fn connected(client: &dyn NodeReports, topics: &[TopicView]) ->
         if explained.peers.is_empty() && has_members > 0 {
             continue;
         }
+        // Of all topics' causes, report the one that comes first in `Cause`.
         let is_first = found
             .as_ref()
             .is_none_or(|(_, first)| diagnosis.cause < first.cause);
@@ -59,8 +61,8 @@ pub(super) fn standing(topics: &[TopicView]) -> Option<Outcome> {
     judge::private_topics(private)
 }
 
-/// Refines the outcome of [`standing`]: only the node knows whether a peer has answered, and what the
-/// loss of a device has left to do.
+/// Refines the outcome of [`standing`] with what only the node knows: whether steps remain to shut out a lost device,
+/// and whether a peer has answered this device's request to enter a topic.
 pub(super) async fn private(client: &dyn NodeReports, outcome: Outcome) -> Outcome {
     // A node that does not answer is the finding of another check.
     if let Ok(devices) = client.own_devices().await {

@@ -1,6 +1,6 @@
 //! The checks of `doctor` for what can keep a node from its peers: the clock, its port, the DHT, the LAN and UDP.
 //!
-//! Must never contact a host that a node would not contact.
+//! They must never contact a host that a node would not contact.
 
 use std::{net::IpAddr, time::Duration};
 
@@ -20,19 +20,20 @@ const DHT_MAX: Duration = Duration::from_secs(5);
 /// them answers, so the DHT is probed.
 const NAMED_BY_BOOTSTRAP_MAX: usize = 64;
 
-/// How long TCP may take.
+/// How long a TCP connection may take to open.
 const TCP_MAX: Duration = Duration::from_secs(3);
 
-/// How long UDP may take, with one repetition.
+/// How long the probe waits for an answer by UDP, including one retry.
 const UDP_MAX: Duration = Duration::from_secs(2);
 
 /// How long a multicast packet may take to come back.
 const MULTICAST_MAX: Duration = Duration::from_secs(1);
 
+/// Compares this machine's clock with the members' clocks, as far as a running node knows them.
 pub(super) async fn clock(doctor: &Doctor, node: Option<&Node>) -> Outcome {
     let peers = match node {
         Some(node) if node.status.clock.members > 0 => return judge::clock(&node.status.clock),
-        // An older node reports only the skew of each peer.
+        // A node of an older version reports only how far each peer's clock is off, so estimate from that.
         Some(node) => node.client.all_peers().await,
         None => Ok(Vec::new()),
     };
@@ -48,14 +49,14 @@ pub(super) async fn clock(doctor: &Doctor, node: Option<&Node>) -> Outcome {
     }
 }
 
-/// The port of the running node, or the ports that one would need.
+/// Checks the port of the running node, or whether the ports that a node would need are free.
 pub(super) async fn port(Doctor { setup, probe }: &Doctor, node: Option<&Node>) -> Outcome {
     if let Some(Node { status, .. }) = node {
         let is_alone = status.topics.iter().all(|topic| topic.neighbours == 0);
         let usual = if is_alone && !status.topics.is_empty() {
             probe.usual_address().await
         } else {
-            // With a neighbour, the interface is not the wrong one.
+            // A node with a neighbour evidently listens on a usable interface, and one without topics needs none.
             None
         };
         return judge::listening(&status.listen, usual);
@@ -65,6 +66,7 @@ pub(super) async fn port(Doctor { setup, probe }: &Doctor, node: Option<&Node>) 
     judge::ports(udp.chain(metrics))
 }
 
+/// Checks whether the DHT answers. A running node that knows many DHT nodes proves that without a probe.
 pub(super) async fn dht(Doctor { setup, probe }: &Doctor, node: Option<&Node>) -> Outcome {
     if !setup.dht_enabled {
         return Outcome::skipped(Finding::SwitchedOff);
@@ -75,6 +77,8 @@ pub(super) async fn dht(Doctor { setup, probe }: &Doctor, node: Option<&Node>) -
     if let Some(nodes) = known.filter(|nodes| *nodes > NAMED_BY_BOOTSTRAP_MAX) {
         return Outcome::ok(Finding::DhtKnown { nodes });
     }
+    // `known` is the size of the running node's routing table. A probe that returns `Ok(0)` has reached the bootstrap
+    // nodes, but none of the nodes that they named.
     match (probe.dht(&setup.dht_bootstrap, DHT_MAX).await, known) {
         (Ok(0), _) => Outcome::fails(Finding::OnlyBootstrapAnswers).with_cause(Cause::Dht),
         (_, Some(nodes)) => Outcome::ok(Finding::DhtKnown { nodes }),
@@ -87,6 +91,7 @@ pub(super) async fn dht(Doctor { setup, probe }: &Doctor, node: Option<&Node>) -
     }
 }
 
+/// Checks whether multicast works, which finding members on the LAN needs.
 pub(super) async fn lan(Doctor { setup, probe }: &Doctor) -> Outcome {
     if !setup.mdns_enabled {
         return Outcome::skipped(Finding::SwitchedOff);
@@ -113,13 +118,15 @@ pub(super) async fn udp(
         outcome.finding,
         Finding::UdpBlocked | Finding::UdpWorksWithoutDht
     );
-    // The probe of UDP uses IPv4, as the DHT does, so its silence proves nothing here.
+    // On a network with only IPv6, the silence of UDP proves nothing, because the probe uses IPv4, as the DHT does.
     if has_internet && matches!(doctor.probe.usual_address().await, Some(IpAddr::V6(_))) {
         return Outcome::warn(Finding::OnlyIpv6).with_cause(Cause::OnlyIpv6);
     }
     judge::udp_beside_relay(outcome, relay.result == CheckResult::Ok)
 }
 
+/// Finds out why the DHT is silent: a name server that answers for every name (as a login page's does), a fault of the
+/// DHT alone, blocked UDP, or no internet at all.
 async fn udp_without_dht(Doctor { setup, probe }: &Doctor, node: Option<&Node>) -> Outcome {
     if probe.has_false_names().await {
         return Outcome::fails(Finding::FalseNames).with_cause(Cause::FalseNames);
@@ -149,6 +156,7 @@ async fn has_direct_peer(node: Option<&Node>) -> bool {
     peers.iter().any(|peer| peer.path == PathKind::Direct)
 }
 
+/// The hosts to try by UDP. Relays are left out if the DHT is configured, because that network may have no internet.
 fn udp_targets(setup: &Setup) -> Vec<UdpTarget> {
     let mut targets = Vec::from_iter(setup.peers.iter().copied().map(UdpTarget::Node));
     targets.extend(setup.dht_bootstrap.iter().cloned().map(UdpTarget::Dht));

@@ -1,7 +1,7 @@
 //! The port through which `doctor` observes a profile, its machine and the network.
 //!
-//! A probe reports what it saw, and `doctor` judges it. Must never change anything: it makes no key,
-//! asks for no passphrase, takes no lock, and uses no socket of a running node.
+//! A probe reports what it saw, and `doctor` judges it. A probe must never change anything: it makes no key, asks for
+//! no passphrase, takes no lock, and uses no socket of a running node.
 
 use std::{
     io,
@@ -30,10 +30,11 @@ use crate::{
 /// wait only briefly, because they are for hosts that those two have already tried.
 #[async_trait]
 pub trait Probe: Send + Sync {
-    /// Who uses the profile now.
+    /// Finds out whether a node or another process has the profile open.
     async fn node(&self) -> NodeState;
 
-    /// Writes a file beside the database and removes it. Does nothing if the profile has no folder.
+    /// Tests whether the disk can be written: writes a file beside the database and removes it. Does nothing if the
+    /// profile has no folder.
     ///
     /// # Errors
     /// The failure that a write to the database would have.
@@ -63,7 +64,7 @@ pub trait Probe: Send + Sync {
     /// If their settings cannot be read.
     fn auto_backups(&self) -> Result<Option<AutoBackupView>, Failure>;
 
-    /// The private topics whose keys are on this device only.
+    /// The private topics whose keys are on this device only, and would be lost with it.
     ///
     /// # Errors
     /// Those of [`database`](Self::database).
@@ -72,7 +73,7 @@ pub trait Probe: Send + Sync {
     /// The joined topics as the database has them, and the present time.
     ///
     /// # Errors
-    /// Those of [`database`](Self::database), and that there is none yet.
+    /// Those of [`database`](Self::database). It also fails if there is no database yet.
     async fn stored_topics(&self) -> Result<(Vec<TopicView>, UnixMs), Failure>;
 
     /// Tests the vault that has the keys, or that a new profile would use.
@@ -96,7 +97,7 @@ pub trait Probe: Send + Sync {
     /// Whether the system's clock follows a time server; `None` if the system does not say.
     fn is_clock_synchronised(&self) -> Option<bool>;
 
-    /// The address by which this machine reaches others; `None` without a network. Sends nothing.
+    /// This machine's address on its default route, or `None` without a network. Sends nothing.
     async fn usual_address(&self) -> Option<IpAddr>;
 
     /// Binds a UDP port and releases it.
@@ -111,11 +112,11 @@ pub trait Probe: Send + Sync {
     /// As [`bind_udp`](Self::bind_udp).
     fn bind_tcp(&self, address: SocketAddr) -> io::Result<()>;
 
-    /// Enters the DHT by these nodes (`host:port`), and returns how many nodes it knows then. That is 0 if the
-    /// bootstrap nodes answer, and none of the nodes that they name.
+    /// Enters the DHT through these bootstrap nodes (`host:port`), and returns how many nodes it knows then. That is 0
+    /// if the bootstrap nodes answer, but none of the nodes that they name does.
     ///
     /// # Errors
-    /// No node answered; with the last error, if there was one.
+    /// If no node answered. It holds the last error, if there was one.
     async fn dht(&self, bootstrap: &[String], limit: Duration) -> Result<usize, Option<String>>;
 
     /// Sends a multicast packet on every interface, and waits until this machine hears one.
@@ -124,7 +125,7 @@ pub trait Probe: Send + Sync {
     /// Why no interface carries multicast.
     async fn multicast(&self, limit: Duration) -> Result<(), Reason>;
 
-    /// Whether the name server resolves a name that does not exist.
+    /// Whether the name server resolves a name that does not exist, as that of a network with a login page does.
     async fn has_false_names(&self) -> bool;
 
     /// Whether UDP reaches one of these: it answers, or its machine reports a closed port.
@@ -142,7 +143,7 @@ pub trait Probe: Send + Sync {
     /// Why a node ignores the proxy of the environment.
     fn proxy(&self) -> Result<Option<String>, String>;
 
-    /// Connects to one of these relays, through the proxy and with the CAs of a node.
+    /// Connects to one of these relays, with the proxy and the certificate authorities that a node would use.
     ///
     /// # Errors
     /// The most specific error of all attempts.
@@ -158,7 +159,7 @@ pub trait Probe: Send + Sync {
 /// name, and has its errors.
 #[async_trait]
 pub trait NodeReports: Send + Sync {
-    /// Whether a node runs. Otherwise the database answers.
+    /// Whether a node runs. If not, the answers come from the database.
     fn has_node(&self) -> bool;
 
     /// The version of its program.
@@ -182,10 +183,10 @@ pub trait NodeReports: Send + Sync {
     /// The muted authors.
     async fn muted(&self) -> Result<Vec<AuthorView>, Failure>;
 
-    /// The notifications of browsers.
+    /// The state of the browsers' push notifications.
     async fn check_push(&self) -> Result<PushObservation, Failure>;
 
-    /// The port for browsers; `None` if nobody needs it.
+    /// The state of the web server for browsers. `None` if no browser needs it.
     async fn check_web(&self) -> Result<Option<WebObservation>, Failure>;
 }
 
@@ -194,9 +195,9 @@ pub trait NodeReports: Send + Sync {
 pub enum NodeState {
     /// A node runs and answers.
     Running(Arc<dyn NodeReports>),
-    /// Nobody.
+    /// No process has the profile open.
     Absent,
-    /// Nobody, and the last node did not shut down.
+    /// No process has the profile open, and the last node did not shut down cleanly.
     Killed,
     /// A node holds the lock, and has no control socket yet.
     Starting,
@@ -228,16 +229,16 @@ pub struct TopicUsage {
     pub name: TopicName,
     /// Its size.
     pub bytes: u64,
-    /// Its ceiling, if it has one.
+    /// Its quota, if it has one.
     pub bytes_max: Option<u64>,
-    /// Own events that are dated ahead.
+    /// The number of the user's events that are dated in the future.
     pub dated_ahead: u64,
 }
 
 /// The disk space that files use, and what is left for them.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct FileRoom {
-    /// What they take, and their ceiling.
+    /// The space that the files take, and their quota.
     pub usage: FileUsage,
     /// The size of the largest file that is to be fetched; 0 without one.
     pub wanted_bytes: u64,
@@ -247,7 +248,8 @@ pub struct FileRoom {
     pub free_bytes_min: u64,
 }
 
-/// A vault that can be used.
+/// The state of a usable vault, which is where the secret keys are: the system's keyring or an encrypted (*sealed*)
+/// file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum VaultState {
     /// The keyring passed its self-test in this time.

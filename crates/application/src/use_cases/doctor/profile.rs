@@ -14,7 +14,7 @@ use crate::{
     use_cases::doctor::{NodeReports, NodeState, Probe, TopicUsage, VaultState},
 };
 
-/// How long the search of the whole database may take.
+/// How long the search of the whole database for damage may take.
 const INTEGRITY_MAX: Duration = Duration::from_secs(20);
 
 /// How long to wait for a short command to release the profile's lock.
@@ -23,7 +23,8 @@ const BRIEF_MAX: Duration = Duration::from_secs(5);
 /// The pause between two probes of a locked profile.
 const BRIEF_RETRY: Duration = Duration::from_millis(50);
 
-/// Finds the running node, unless the caller has its client.
+/// Checks the profile's node, and returns it if it answers. It looks for the node unless the caller passes its
+/// `client`.
 pub(super) async fn node(
     probe: &dyn Probe,
     client: Option<Arc<dyn NodeReports>>,
@@ -47,7 +48,8 @@ pub(super) async fn node(
     (outcome, None)
 }
 
-/// Gives a short command time to end, and a node time to start.
+/// The state of the profile's node. While the profile is locked, it waits up to `BRIEF_MAX` for a short command to end,
+/// or for a node to finish starting.
 async fn settled_state(probe: &dyn Probe) -> NodeState {
     let started = Instant::now();
     loop {
@@ -59,6 +61,7 @@ async fn settled_state(probe: &dyn Probe) -> NodeState {
     }
 }
 
+/// Reads the status of a node that answers. Warns if another copy of the same profile has been seen on the network.
 async fn running(client: Arc<dyn NodeReports>) -> (Outcome, Option<Node>) {
     let version = client.version().to_owned();
     let node = match Node::of(client).await {
@@ -77,7 +80,7 @@ async fn running(client: Arc<dyn NodeReports>) -> (Outcome, Option<Node>) {
     (outcome, Some(node))
 }
 
-/// Checks the database. The second outcome is a warning if own posts in it are dated ahead.
+/// Checks the database. The second outcome is a warning if it has posts of the user that are dated in the future.
 pub(super) async fn database(probe: &dyn Probe) -> (Outcome, Option<Outcome>) {
     let mut posts = 0;
     let checked = async {
@@ -100,7 +103,7 @@ pub(super) async fn database(probe: &dyn Probe) -> (Outcome, Option<Outcome>) {
     (outcome, (posts > 0).then(warning))
 }
 
-/// The first of the largest topics, if it has a ceiling.
+/// The size and the quota of the largest topic, or `None` if that has no quota. Of equal ones, the first is taken.
 fn largest_topic(topics: Vec<TopicUsage>) -> Option<TopicRoom> {
     let largest = topics.into_iter().rev().max_by_key(|topic| topic.bytes)?;
     Some(TopicRoom {
@@ -110,7 +113,8 @@ fn largest_topic(topics: Vec<TopicUsage>) -> Option<TopicRoom> {
     })
 }
 
-/// Checks the automatic backups. Returns `None` if they are off and no topic's keys lack a backup.
+/// Checks the automatic backups. If they are off, it warns of private topics whose keys are on this device only, and
+/// returns `None` if there are none.
 pub(super) async fn backups(probe: &dyn Probe) -> Option<Outcome> {
     let Some(automatic) = probe.auto_backups().transpose() else {
         // If the database fails or hangs, its own check has reported that.

@@ -7,9 +7,9 @@ use crate::{
     views::PushObservation,
 };
 
-/// `None` if no browser wants notifications.
+/// Checks the push notifications. Returns `None` if no browser has subscribed to them.
 pub(super) async fn check(client: &dyn NodeReports) -> Option<Outcome> {
-    // Errors are ignored. A node of an earlier release does not know this request, and the check in `web` reports any
+    // Errors are ignored. A node of an older version does not know this request, and the check in `web` reports any
     // other failure.
     judge(client.check_push().await.ok()?)
 }
@@ -17,6 +17,7 @@ pub(super) async fn check(client: &dyn NodeReports) -> Option<Outcome> {
 fn judge(observed: PushObservation) -> Option<Outcome> {
     let count = observed.subscribed;
     let lacks_contact = count > 0 && !observed.has_contact;
+    // `has_contact` says whether the node has a contact address to give the push services, which some of them require.
     let failed = observed.failed.into_iter().next();
     let failed = failed.map(|(browser, text)| Outcome::warn(Finding::PushFailed { browser, text }));
     Some(match (failed, lacks_contact) {

@@ -15,10 +15,10 @@ use crate::{
     use_cases::doctor::{NodeReports, Probe, RelayError},
 };
 
-/// How long a relay may take to answer, and a node that has just started to connect to one.
+/// How long a relay may take to answer. A node that has just started also gets this long to connect to one.
 const RELAY_MAX: Duration = Duration::from_secs(5);
 
-/// The pause between two questions to the node.
+/// The pause between two requests for the node's status, while waiting for it to connect.
 const RELAY_RETRY: Duration = Duration::from_millis(100);
 
 /// Checks whether a relay works, so that members behind NATs can be reached. The outcome is cached, because the check

@@ -24,13 +24,13 @@ use placeholders::{Kind, Placeholders};
 
 pub use trial::{DhtFigures, Trial};
 
-/// Lines of the log in a report.
+/// The most lines of the node's log in a report.
 const LOG_LINES_MAX: usize = 200;
 
-/// Topics that are explained. More would say the same, and nobody would read it.
+/// The most topics that get a section of their own. More would mostly repeat each other.
 const EXPLAINED_MAX: usize = 20;
 
-/// Attempts that are shown of each topic.
+/// The number of a topic's latest attempts to find members that are shown.
 const ATTEMPTS_MAX: usize = 40;
 
 /// The text at the top of the report.
@@ -74,7 +74,7 @@ pub enum SettingValue {
     Text(String),
 }
 
-/// A report in the making: the answers of the node or the database.
+/// A report that is being collected. `ask` gathers the answers of the node or the database, and `write` redacts them.
 #[derive(Default)]
 pub struct Report {
     placeholders: Placeholders,
@@ -98,6 +98,7 @@ impl Report {
     pub async fn ask(&mut self, client: &dyn NodeReports) -> Result<(), Failure> {
         let status = client.status().await?;
         self.know(&status);
+        // Register every known name and id first, so that each gets the same placeholder wherever a later text has it.
         for author in client.muted().await? {
             self.know_person(
                 &author.pubkey.to_string(),
@@ -148,6 +149,7 @@ impl Report {
             .of(Kind::Peer, &[&status.peer_id.to_string()]);
     }
 
+    /// Registers a person's key in both of its forms, and their name, under one placeholder.
     fn know_person(&mut self, key: &str, npub: &str, name: Option<String>) {
         let name = name.unwrap_or_default();
         self.placeholders.of(Kind::Person, &[key, npub, &name]);
@@ -204,7 +206,8 @@ impl Report {
 
     /// Puts placeholders for the host or the people in a finding about a mailbox. Returns `None` for any other finding.
     ///
-    /// Redacting the finished text would not do: a host such as `relay.local` consists of words that it keeps.
+    /// Redacting the finished text would not be enough: a host such as `relay.local` consists of harmless words, which
+    /// the redaction keeps.
     fn rename(&mut self, finding: &Finding) -> Option<Finding> {
         let mut finding = finding.clone();
         match &mut finding {
@@ -233,6 +236,7 @@ impl Report {
         Some(finding)
     }
 
+    /// The lines of the section "Node": its state, one line for each topic, and the requests that failed.
     fn node(&mut self) -> Vec<String> {
         let mut lines = Vec::new();
         if let Some(status) = self.status.take() {
@@ -303,6 +307,7 @@ impl Report {
         parts.join(", ")
     }
 
+    /// The lines of one topic's section: the conclusion, the sources of members, the peers and the latest attempts.
     fn explained(&mut self, explained: &ExplainView) -> Vec<String> {
         let mut lines = self.conclusion(&explained.conclusion);
         for source in &explained.sources {
@@ -378,7 +383,7 @@ impl Report {
     }
 }
 
-/// A heading with its lines, which Markdown shows as they are.
+/// Appends a heading and its lines. The lines are indented, so that Markdown shows them as they are.
 fn section(text: &mut String, title: &str, lines: &[String]) {
     text.push_str(&format!("\n## {title}\n\n"));
     for line in lines {
@@ -388,7 +393,7 @@ fn section(text: &mut String, title: &str, lines: &[String]) {
 
 /// The string that an enum's variant has in JSON.
 fn json_word(value: &impl serde::Serialize) -> String {
-    // Such a value is written without an error.
+    // Serialising a plain variant cannot fail.
     match serde_json::to_value(value) {
         Ok(Value::String(word)) => word,
         Ok(_) | Err(_) => "-".to_owned(),

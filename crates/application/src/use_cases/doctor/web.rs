@@ -10,11 +10,11 @@ use crate::{
     views::WebObservation,
 };
 
-/// `None` if no browser needs the port.
+/// Checks the web server of a running node. Returns `None` if no browser needs it.
 pub(super) async fn check(client: &dyn NodeReports) -> Option<Outcome> {
     match client.check_web().await {
         Ok(observed) => observed.map(|observed| judge(observed, client.now())),
-        // The node of an earlier release knows no such request.
+        // A node of an older version does not know this request.
         Err(failure) if failure.code == Code::Request => None,
         Err(failure) => Some(closed(&failure)),
     }
@@ -31,6 +31,7 @@ impl WebObservation {
         self.ended_at(now).is_some() || self.public_url_error.is_some()
     }
 
+    /// When the certificate expired, if it has.
     fn ended_at(&self, now: UnixMs) -> Option<UnixMs> {
         self.certificate_ends_at.filter(|end| *end < now)
     }

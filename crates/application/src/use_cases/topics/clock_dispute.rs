@@ -1,7 +1,7 @@
 //! Remembers that a sync failed because of a wrong clock, so that `status` can say so without a node.
 //!
-//! Only members can tell that a clock is wrong, and a node that runs for one command forgets what they said. Must never
-//! show the record once the clock may have been set.
+//! Only a comparison with the members' clocks shows that a clock is wrong, and a node that runs for one command forgets
+//! the result. The record must never be shown once the clock may have been corrected.
 
 use kukuri_domain::{ClockView, UnixMs};
 use kukuri_protocol::json::record_key;
@@ -18,9 +18,10 @@ use crate::{
 /// A damaged record is ignored. `status` then only lacks a warning until the next sync.
 const DISPUTE: RecordKey<Dispute> = record_key("sync/clock-dispute").expendable();
 
-/// The record is shown for at most this long, because the other member may have set their clock meanwhile.
+/// The record is shown for at most this long, because the wrong clock may be a member's, and be corrected meanwhile.
 const SHOWN_MS_MAX: u64 = 60 * 60_000;
 
+/// A disagreement between this machine's clock and the members' clocks.
 #[derive(Serialize, Deserialize)]
 struct Dispute {
     /// When the sync failed, by this machine's clock.
@@ -29,8 +30,10 @@ struct Dispute {
 }
 
 impl Dispute {
-    /// Whether the record still applies. Setting the clock makes it jump by the whole difference, forwards or
-    /// backwards. So the record is dropped if the time has gone back, or on by half the difference.
+    /// Whether the record still applies.
+    ///
+    /// Correcting this machine's clock makes it jump by the whole difference to the members' clocks, forwards or
+    /// backwards. So the record no longer applies if the time has gone back, or has advanced by half that difference.
     fn holds_at(&self, now: UnixMs) -> bool {
         let difference_ms = self
             .clock
@@ -42,7 +45,8 @@ impl Dispute {
 }
 
 impl Running {
-    /// Records the dispute if a clock has kept the members from answering, and forgets it once one has answered.
+    /// Records the dispute if a wrong clock has kept the members from answering a sync. Deletes the record once a
+    /// member has answered.
     pub(super) async fn record_clock_dispute(&self, synced: &[SyncView]) -> Result<(), Failure> {
         let book = &self.stored.book;
         let is_of_clock = |view: &&SyncView| {

@@ -12,6 +12,8 @@ use crate::{
 };
 
 impl Local {
+    /// Joins the topic that the user has named. `is_public` asks for the public topic even if a private one has or had
+    /// that name. `spelling` is the name as the user typed it, with its capitals.
     pub(crate) async fn join_topic(
         &self,
         topic: &TopicRef,

@@ -1,7 +1,10 @@
 //! Leaves and erases topics, and lets an owner return to a private topic with the owner key.
 //!
 //! Leaving ends the membership and keeps the events. Erasing deletes them from this device. A leave or a removal only
-//! takes effect for the others once one of them has *heard* of it, so this module also reports where that is pending.
+//! takes effect for the other members once one of them has received it, or *heard* of it, so this module also reports
+//! the topics in which that has not happened yet.
+//!
+//! The *owner key* is the key with which a private topic was founded. Its holder can enter again without an invite.
 
 #[cfg(test)]
 mod tests;
@@ -43,7 +46,8 @@ impl Kept {
 }
 
 impl Local {
-    /// Leaves a topic. Without a node, the next one writes the leave to the log and tells the members.
+    /// Leaves a topic, and returns whether it was joined. If no node runs, the next one that starts writes the leave to
+    /// a private topic's membership log and tells the members.
     pub(crate) async fn leave_topic(&self, topic: &TopicRef) -> Result<bool, Failure> {
         let stored = self.stored();
         let id = stored.find_topic(topic).await?.id;
@@ -60,6 +64,7 @@ impl Local {
         Ok(true)
     }
 
+    /// Deletes a topic's events and keys from this device, and releases its files.
     pub(crate) async fn erase_topic(&self, topic: &TopicRef) -> Result<(), Failure> {
         let id = self.erase_events(topic).await?;
         if let Some(library) = &self.stored().library {
@@ -68,6 +73,8 @@ impl Local {
         Ok(())
     }
 
+    /// Erases a topic that was left, or from which this device was removed, through the engine if a node runs. Returns
+    /// its id.
     async fn erase_events(&self, topic: &TopicRef) -> Result<TopicId, Failure> {
         if let Some(id) = self.stored().find_left_public(topic).await? {
             match self.running().map(|node| node.engine.clone()) {
@@ -97,6 +104,7 @@ impl Local {
         .await
     }
 
+    /// Whether another person has received this device's changes to the membership of a private topic.
     pub(crate) async fn show_heard(&self, topic: &TopicRef) -> Result<HeardView, Failure> {
         let kept = self.stored().find_kept(topic).await?;
         let roster = self.load_roster(kept.id).await?;
@@ -114,13 +122,15 @@ impl Local {
         let person_in = |id: TopicId| Some(talks.iter().find(|talk| talk.topic == id)?.person);
         let partners = BTreeSet::from_iter(joined.clone().filter_map(|(id, _)| person_in(id)));
         // Skip a direct message that was left if a new one with the same person exists. Nobody needs to hear of its
-        // end, and the only device that could hear it may be lost.
+        // end, and the only device that could hear of it may be lost.
         let left = stored.list_left_topics().await?.into_iter();
         let left = left.filter(|it| person_in(it.id).is_none_or(|one| !partners.contains(&one)));
         let topics: Vec<_> = joined.chain(left.map(|it| (it.id, it.name))).collect();
         let mut views = Vec::new();
         for (id, name) in topics {
-            // Reading a log is slow. A topic with an unheard change always has a record, so skip those without any.
+            // Reading a membership log is slow. A topic with an unheard change always has a record, so skip those
+            // without any. Also skip the hidden topic of the user's devices, and a topic that the user gave up for its
+            // replacement.
             let records = stored.book.group_records(id).await?;
             let is_replaced = Stopped::of(&records) == Some(Stopped::Moved);
             if name.is_of_devices() || records.is_empty() || is_replaced {
@@ -140,8 +150,10 @@ impl Local {
 }
 
 impl Running {
+    /// Enters a private topic again, with the owner key that is stored on this device.
     pub(crate) async fn return_as_owner(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
         let kept = self.stored.find_kept(topic).await?;
+        // Prefer a private topic that was left under this name, unless a joined private topic has the name.
         let (id, name) = match self.stored.find_left(topic).await? {
             Some(left) if !kept.is_joined || kept.visibility == Visibility::Public => {
                 (left.id, left.name)
@@ -172,7 +184,7 @@ impl Running {
 }
 
 impl Stored {
-    /// Resolves a joined topic, or else the one that had the name last.
+    /// Finds the joined topic that `topic` names, or else the stored topic that had the name last.
     async fn find_kept(&self, topic: &TopicRef) -> Result<Kept, Failure> {
         let (id, name, visibility) = match self.find_readable(topic).await {
             Ok(found) => (found.id, found.name, found.visibility),
@@ -195,7 +207,8 @@ impl Stored {
         })
     }
 
-    /// The public topic that was left and has events here, if `topic` is its whole id. No name of it is stored.
+    /// The id of a public topic that was left and still has events here, if `topic` is that whole id. Such a topic
+    /// cannot be found by name, because its name is no longer stored.
     async fn find_left_public(&self, topic: &TopicRef) -> Result<Option<TopicId>, Failure> {
         let TopicRef::IdPrefix(digits) = topic else {
             return Ok(None);
@@ -205,8 +218,9 @@ impl Stored {
         };
         let is_left_public = self.book.joined_topic(id).await?.is_none()
             && self.book.group(id).await?.is_none()
-            // The circle topic of a moderated topic is erased only together with its plain topic. That one may have no
-            // events, and is then recognised by its stored founder.
+            // A moderated topic is stored as two topics. The *circle topic*, which has a `plain_record`, is erased only
+            // together with the ordinary one, so it is not accepted here. The ordinary one may have no events, and is
+            // then recognised by its stored founder.
             && self.book.record(plain_record(id)).await?.is_none()
             && (self.store.count(id).await? > 0
                 || Founders::read(self.book.as_ref(), id).await? != Founders::default());
@@ -236,7 +250,7 @@ impl Stored {
         })
     }
 
-    /// The private topics that `topic` means and that are stored but not joined, the latest last.
+    /// The private topics that match `topic` and are stored but not joined. The one that had the name last comes last.
     async fn list_stopped_private(
         &self,
         topic: &TopicRef,

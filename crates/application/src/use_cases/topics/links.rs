@@ -27,6 +27,7 @@ pub(crate) fn parse_link(text: &str) -> Result<TopicLink, Failure> {
 }
 
 impl Local {
+    /// Joins the public topic of a link. Without `is_public`, it fails if a private topic has that name.
     pub(crate) async fn join_link(
         &self,
         text: &str,

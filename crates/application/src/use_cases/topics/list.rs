@@ -16,7 +16,7 @@ use crate::{
     views::TopicView,
 };
 
-/// Topics whose views are read concurrently. Each waits for its actor and for the database.
+/// The number of topics whose views are read concurrently. Each waits for its actor and for the database.
 pub(crate) const VIEWS_AT_ONCE: usize = 16;
 
 impl Local {
@@ -40,6 +40,7 @@ impl Local {
         Ok(views)
     }
 
+    /// The view of one topic. Naming a moderated topic by the id of its circle topic selects the scope `Circle`.
     pub(crate) async fn show_topic(
         &self,
         topic: &TopicRef,

@@ -28,6 +28,7 @@ impl Running {
         if topic.group().is_none() {
             return Err(Failure::not_private(&topic.name()));
         }
+        // Only a direct message (`talk`) may have a name that begins with `@`.
         if self.build_topic_view(&topic).await?.talk.is_none() {
             topic_names::check_group_name(&name)?;
         }
@@ -37,6 +38,8 @@ impl Running {
         self.build_topic_view(&topic).await
     }
 
+    /// Sets the nickname of a topic, or removes it with `None`. For a direct message, it becomes the other person's
+    /// nickname.
     pub(crate) async fn set_topic_nickname(
         &self,
         topic: &TopicRef,

@@ -1,4 +1,5 @@
 //! Reports on the node, for `kukuri status` and `kukuri explain`: its state, its peers, and why a topic has no members.
+//! It can also make the node search for members again.
 
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use kukuri_domain::{ClockView, TopicRef};
@@ -19,6 +20,7 @@ use crate::{
 };
 
 impl Local {
+    /// Makes the node renew its network connections and search for members at once, as after a change of network.
     pub(crate) async fn look_again(&self) -> Result<(), Failure> {
         let node = self.node()?;
         node.network.renew().await;
@@ -26,8 +28,8 @@ impl Local {
         Ok(())
     }
 
-    /// The status of the node. In moderated topics, the unread counts follow `scope`. The other figures describe what
-    /// is stored, and do not.
+    /// The status of the node. In a moderated topic, the scope `Circle` counts only the unread posts of approved
+    /// people. The other figures describe what is stored, whatever the scope.
     pub(crate) async fn show_status(&self, scope: Scope) -> Result<StatusView, Failure> {
         let stored = self.stored();
         let mut status = self.load_status().await?;
@@ -62,7 +64,8 @@ impl Running {
         }
     }
 
-    /// Every peer once, with the topics in which it is a neighbour, as it was first found.
+    /// The neighbours of all topics. Each peer is listed once, with all topics in which it is a neighbour, and with the
+    /// details of its earliest connection.
     async fn list_all_peers(&self) -> Result<Vec<PeerView>, Failure> {
         let mut all: Vec<PeerView> = Vec::new();
         let mut topics = self.engine.topics();
@@ -121,18 +124,19 @@ impl Running {
         })
     }
 
-    /// Like `explain_discovery`, with the causes that only a private topic's roster shows, such as members who do not
-    /// know this device.
+    /// Like `explain_discovery`, but adds the causes that only a private topic's membership shows, such as members who
+    /// do not know this device yet.
     pub(crate) async fn explain_topic(&self, topic: &TopicRef) -> Result<ExplainView, Failure> {
         let mut explained = self.explain_discovery(topic).await?;
         if let Some(group) = self.resolve_handle(topic).await?.group() {
             let roster = group.roster().await?;
             let found = explained.conclusion.diagnosis.take();
-            // If discovery found no cause, the topic is connected or the search is not finished. Then it is too early
-            // to say that nobody answers.
+            // `roster.is_unanswered` says that no member has answered since this device was restored from a backup or
+            // entered with the owner key. If discovery found no cause, the topic is connected or the search is not
+            // finished, and it is too early to report that.
             let is_unanswered = roster.is_unanswered && found.is_some();
-            // A restored device begins a new epoch a moment after its start. If nobody has answered it, nobody else has
-            // that secret, so waiting for the secret is not the cause.
+            // A restored device makes a new secret for the topic a moment after it starts. If nobody has answered it,
+            // nobody else has that secret, so waiting for the secret is not the cause.
             let found = found.filter(|it| !(is_unanswered && it.cause == Cause::NoSecretYet));
             let is_alone = matches!(&found, Some(it) if it.cause == Cause::NobodyElse);
             let are_offline = is_alone && roster.has_others(self.stored.profile.author);
@@ -159,8 +163,8 @@ impl Stored {
         Ok(status)
     }
 
-    /// Marks the private topics whose stored log shows that this device was removed. Only a running node reports the
-    /// other standings, because they change as soon as a member answers.
+    /// Marks the private topics whose stored membership log shows that this device was removed. The other standings,
+    /// such as waiting to be let in, change as soon as a member answers, so only a running node reports them.
     async fn mark_removed(&self, topics: &mut [TopicView]) -> Result<(), Failure> {
         let profile = &self.profile;
         for group in self.book.groups().await? {

@@ -1,8 +1,10 @@
 //! Waits for one exchange with the members of a topic, for scripts that keep no node running.
 //!
 //! The engine does the syncing. This module compares the set of events with the connected members until one has the
-//! same or the time is up, and waits for files and mailboxes too. It must never call a topic complete unless a member
-//! has just shown the same set.
+//! same set or the time is up. It also waits for files, and for mailboxes, the Nostr relays at which messages wait for
+//! members who are offline. It must never call a topic complete unless a member has just shown the same set.
+//!
+//! The request to send future-dated events again is here too, because a sync is what reports them.
 
 #[cfg(test)]
 mod tests;
@@ -27,7 +29,7 @@ use crate::{
     views::{MissingFiles, Standing, SyncView},
 };
 
-/// Pause between two comparisons. It doubles up to the maximum, because a history takes time to fetch.
+/// The first pause between two comparisons. It doubles up to `PAUSE_MAX`, because a long history takes time to fetch.
 const PAUSE: Duration = Duration::from_millis(50);
 const PAUSE_MAX: Duration = Duration::from_secs(1);
 
@@ -35,12 +37,15 @@ const PAUSE_MAX: Duration = Duration::from_secs(1);
 const AFTER_MAILBOX: Duration = Duration::from_secs(2);
 
 impl Running {
+    /// Replaces the user's events that a wrong clock has dated in the future by copies with the present time. Returns
+    /// the number of copies.
     pub(crate) async fn resend_events(&self, topic: &TopicRef) -> Result<u64, Failure> {
         let topic = self.resolve_handle(topic).await?.plain_topic();
         // A caller that goes away must not leave both an event and its copy.
         apart(async move { Ok(topic.resend().await?) }).await
     }
 
+    /// Syncs one topic, or all with `None`, and waits up to `timeout_ms` for a member.
     pub(crate) async fn sync_topics(
         &self,
         topic: Option<&TopicRef>,
@@ -54,6 +59,8 @@ impl Running {
         Box::pin(self.sync_until(topic, files, deadline(timeout_ms))).await
     }
 
+    /// Like `sync_topics`, but exchanges with the mailboxes first. If all of them could be read, it waits only briefly
+    /// for a member.
     pub(crate) async fn sync_mailboxes(
         &self,
         topic: Option<&TopicRef>,
@@ -103,12 +110,14 @@ impl Running {
         files: Option<&Files>,
         end: Instant,
     ) -> Result<Vec<SyncView>, Failure> {
+        // A node that runs for one command may not have started every joined topic yet.
         for joined in self.stored.book.list_joined().await? {
             self.engine.resume(joined.id).await?;
         }
         let topics = self.engine.all_topics().await.into_iter();
         let (hidden, shown): (Vec<_>, Vec<_>) =
             topics.partition(|topic| topic.keys().is_of_devices());
+        // Mark the hidden topics of the user's own devices as in use, so that they search for those devices meanwhile.
         hidden.iter().for_each(TopicHandle::look_at);
         let synced = shown.iter().map(|topic| sync_topic(topic, files, end));
         let synced = synced.map(|view| view.map(|view| self.engine.skip_ended(view)));
@@ -151,10 +160,11 @@ impl Running {
 }
 
 fn deadline(timeout_ms: u64) -> Instant {
-    // Unlike an addition, this cannot overflow.
+    // Unlike `Instant::now() + duration`, this cannot overflow for a huge timeout.
     sleep(Duration::from_millis(timeout_ms)).deadline()
 }
 
+/// Syncs the events of one topic and then its files, until `end` at the latest, and reports how far that got.
 async fn sync_topic(
     topic: &TopicHandle,
     files: Option<&Files>,
@@ -166,6 +176,7 @@ async fn sync_topic(
         let exchanged = timeout_at(end, exchange(&half, &mut best)).await;
         exchanged.unwrap_or(Ok(())).map(|()| best)
     };
+    // A moderated topic runs as two topics, the plain one and the circle topic of the approved people. Sync both.
     let halves = [topic.plain_topic()]
         .into_iter()
         .chain(topic.circle_topic());
@@ -177,6 +188,7 @@ async fn sync_topic(
             let exchanged = timeout_at(end, Box::pin(files.exchange(topic))).await;
             exchanged.unwrap_or(Ok(()))?;
         }
+        // Only simulations switch this safeguard off.
         if Safeguard::CountMissingFiles.is_on() {
             missing = files.count_missing(topic.keys().id).await?;
         }
@@ -200,9 +212,10 @@ async fn sync_topic(
     })
 }
 
-/// Exchanges events with the connected members until one has the same set, or no member can connect.
+/// Exchanges events with the connected members until one has the same set, or no member can connect. `best` keeps the
+/// best result of any comparison.
 async fn exchange(topic: &TopicHandle, best: &mut Comparison) -> Result<(), StoreError> {
-    // While somebody listens, the topic looks for members in the foreground.
+    // While the topic has a subscriber, it searches for members more often and with priority.
     let mut events = topic.subscribe();
     let mut pause = PAUSE;
     while let Some(members) = connected_members(topic).await {
@@ -216,6 +229,7 @@ async fn exchange(topic: &TopicHandle, best: &mut Comparison) -> Result<(), Stor
         while let Some((peer, comparison)) = comparisons.next().await {
             let comparison = comparison?;
             *best = comparison.max(*best);
+            // `sync_with` starts the exchange of the missing events. It fails only if the topic has ended.
             let is_over = match comparison {
                 Comparison::Equal | Comparison::SamePosts => true,
                 Comparison::Different => topic.sync_with(peer).await.is_err(),
@@ -231,8 +245,8 @@ async fn exchange(topic: &TopicHandle, best: &mut Comparison) -> Result<(), Stor
     Ok(())
 }
 
-/// The neighbours that are members. `None` if none can come: the topic has stopped, this device is out, or
-/// it is the only one and nobody is invited.
+/// The neighbours that are members. `None` if waiting for one is pointless: the topic has stopped, this device is not a
+/// member, or it is the only device and no invite can still be used.
 async fn connected_members(topic: &TopicHandle) -> Option<Vec<PeerId>> {
     let peers = topic.peers().await.ok()?.into_iter().map(|peer| peer.id);
     let Some(group) = topic.group() else {

@@ -15,6 +15,7 @@ pub(super) fn line(line: &str, placeholders: &mut Placeholders) -> String {
     let as_text = of_json(line);
     let line = as_text.as_deref().unwrap_or(line);
     let (time, rest) = line.split_once(' ').unwrap_or((line, ""));
+    // A line without a timestamp continues an earlier one, or is not from the logger. Redact all of it.
     if !is_time(time) {
         return fields(line, placeholders);
     }
@@ -44,7 +45,7 @@ fn span_of(text: &str) -> Option<(&str, &str, &str)> {
 
 /// Converts a line of the JSON format to the text format. Returns `None` for any other line.
 fn of_json(line: &str) -> Option<String> {
-    // What is no JSON is a line of text.
+    // A line that is not JSON is in the text format already.
     let line: Value = serde_json::from_str(line).ok()?;
     let text = |value: &Value| match value {
         Value::String(text) => text.clone(),
@@ -97,6 +98,7 @@ fn fields(text: &str, placeholders: &mut Placeholders) -> String {
             return placeholders.text(part);
         };
         let value = &part[name.len() + 1..];
+        // The values of these fields always become placeholders, even if they consist of harmless words.
         let kind = match name {
             "topic" => Kind::Topic,
             "peer" => Kind::Peer,
@@ -109,7 +111,7 @@ fn fields(text: &str, placeholders: &mut Placeholders) -> String {
     parts.collect::<Vec<_>>().join(" ")
 }
 
-/// The name of a field that begins here.
+/// The field's name, if `text` begins with `name=`.
 fn name_of(text: &str) -> Option<&str> {
     let (name, _) = text.split_once('=')?;
     let is_name = |c: char| c.is_ascii_lowercase() || matches!(c, '_' | '.');

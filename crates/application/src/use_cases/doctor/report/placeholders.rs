@@ -1,8 +1,8 @@
 //! Redacts texts for the public report of `doctor`, by keeping only what is known to be harmless.
 //!
-//! A text keeps only numbers, and the words that kukuri, its libraries or the system use themselves
-//! (`words.txt`). A name or an id gets a placeholder such as `topic-1`, the same one everywhere.
-//! Everything else is dropped, so a text of a later version shows too little rather than too much.
+//! A text keeps only numbers, and the words that kukuri, its libraries or the system use themselves (`words.txt`). A
+//! name or an id gets a placeholder such as `topic-1`, the same one everywhere. Everything else is dropped, so a
+//! message that a later version adds shows too little rather than too much.
 
 use std::{
     collections::{BTreeMap, HashMap, HashSet},
@@ -13,13 +13,13 @@ use std::{
 /// Stands for what was left out.
 const LEFT_OUT: &str = "…";
 
-/// The words that may stay, in small letters.
+/// The words that may stay, in lower case, one on each line.
 const WORDS: &str = include_str!("words.txt");
 
 /// The length of the short form of an id, as messages show it.
 const SHORT_ID_DIGITS: usize = 8;
 
-/// The longest number that stays. Longer ones may be of a telephone or an account.
+/// The most digits of a number that stays. A longer one may be a telephone number or an account number.
 const NUMBER_DIGITS_MAX: usize = 7;
 
 /// The kind of thing that a placeholder stands for.
@@ -55,7 +55,8 @@ pub(super) struct Placeholders {
 }
 
 impl Placeholders {
-    /// The placeholder of a thing that has all these names.
+    /// Returns the placeholder of one thing that has all these `names`, such as a topic's name and its id. Makes a new
+    /// one if none of them is known, and registers them all.
     pub(super) fn of(&mut self, kind: Kind, names: &[&str]) -> String {
         let keys = names.iter().map(|name| name.trim().to_lowercase());
         let keys: Vec<String> = keys.filter(|key| !key.is_empty()).collect();
@@ -66,7 +67,7 @@ impl Placeholders {
             format!("{}-{count}", kind.word())
         });
         for key in keys {
-            // Messages call an id by its beginning.
+            // Messages show only the first digits of an id, so register that short form too.
             if is_id(&key) && key.len() > SHORT_ID_DIGITS {
                 let short = key[..SHORT_ID_DIGITS].to_owned();
                 self.by_name
@@ -112,7 +113,7 @@ impl Placeholders {
     /// Replaces the registered names in a text. This comes first, because a name may span several words.
     fn with_known_names(&self, text: &str) -> String {
         let mut names: Vec<(&String, &String)> = self.by_name.iter().collect();
-        // The longest first: it may contain another one.
+        // Replace the longest name first, because it may contain another one.
         names.sort_by_key(|(name, _)| (std::cmp::Reverse(name.len()), *name));
         let mut lower = text.to_lowercase();
         let mut text = text.to_owned();
@@ -133,7 +134,8 @@ impl Placeholders {
         text
     }
 
-    /// Puts placeholders for IP addresses, which consist of numbers and signs.
+    /// Replaces IP addresses by placeholders. They need a step of their own, because they consist of numbers and
+    /// punctuation, which would otherwise stay.
     fn without_addresses(&mut self, text: &str) -> String {
         let is_part = |c: char| c.is_ascii_hexdigit() || matches!(c, ':' | '.' | '[' | ']');
         let mut shown = String::new();
@@ -170,6 +172,8 @@ impl Placeholders {
         format!("{before}{}{after}", self.core(core, is_named))
     }
 
+    /// Redacts one word without its surrounding punctuation. `is_named` says that a `#` precedes it, so it is a topic's
+    /// name.
     fn core(&mut self, core: &str, is_named: bool) -> String {
         if is_placeholder(core) {
             return core.to_owned();
@@ -230,7 +234,7 @@ fn edges(text: &str) -> String {
     text.chars().filter(char::is_ascii_punctuation).collect()
 }
 
-/// Whether a word says nothing about anybody: kukuri says it itself, or it is a number.
+/// Whether a word reveals nothing about anybody: it is in `words.txt`, a short number, or both together, as in `12ms`.
 fn is_plain(word: &str) -> bool {
     static KNOWN: OnceLock<HashSet<&str>> = OnceLock::new();
     let known = KNOWN.get_or_init(|| WORDS.lines().collect());
@@ -255,7 +259,7 @@ fn is_placeholder(text: &str) -> bool {
     is_number && number.len() <= NUMBER_DIGITS_MAX && kinds.iter().any(|kind| kind.word() == word)
 }
 
-/// Replaces a name, in whatever letters it is written, where it is no part of a longer word.
+/// Replaces a name, in upper or lower case, wherever it is not a part of a longer word.
 fn replaced(text: &str, name: &str, placeholder: &str) -> String {
     let lower = text.to_lowercase();
     // Some letters change their length with their case. Then offsets in `lower` do not fit `text`.

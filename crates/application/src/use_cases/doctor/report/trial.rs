@@ -19,7 +19,7 @@ Two throw-away nodes on one machine. This report has no addresses or keys. Stand
 and `address-1` are the same for the same thing; `…` is a text that was left out.
 ";
 
-/// A trial's report in the making.
+/// The report of a trial, while it is being collected.
 #[derive(Default)]
 pub struct Trial {
     report: Report,
@@ -34,7 +34,7 @@ pub struct Trial {
 pub struct DhtFigures {
     /// The datagrams that it has sent. Each is a query.
     pub sent: u64,
-    /// Those that it has received.
+    /// The datagrams that it has received.
     pub received: u64,
     /// How long its look-ups took.
     pub lookups: Times,
@@ -43,7 +43,7 @@ pub struct DhtFigures {
 }
 
 impl Trial {
-    /// Records how long a step took, or with `Err` how long it was waited for in vain.
+    /// Records how long a step took. `Err` means that the step failed after that time.
     pub fn record_step(&mut self, what: &'static str, took: Result<Duration, Duration>) {
         let (result, time) = match took {
             Ok(time) => ("ok", time),
@@ -53,7 +53,8 @@ impl Trial {
         self.steps.push(format!("{result:<6}{ms:>6} ms  {what}"));
     }
 
-    /// Records the trial of a mailbox's relay. `public_host` is `None` for one that the user has configured.
+    /// Records whether a Nostr relay worked as a mailbox. `public_host` is `None` for one that the user has configured,
+    /// whose name must not be shown.
     pub fn record_mailbox_server(&mut self, public_host: Option<&str>, error: Option<&RelayError>) {
         let host = public_host.unwrap_or("a configured one");
         let mut error = error.cloned();
@@ -119,6 +120,7 @@ impl DhtFigures {
     }
 }
 
+/// Formats a histogram as its count, its mean, and the upper bound of the slowest bucket that is not empty.
 fn summary(times: &Times) -> String {
     let count: u64 = times.counts.iter().sum();
     let Some(slowest) = times.counts.iter().rposition(|count| *count > 0) else {
