@@ -38,6 +38,7 @@ pub use self::{
         alerts::Alerts,
         entry_changes::{EntryChanges, EntryPosition, EntryWatch, Watched},
         import::{Import, parse_time},
+        mailbox,
         owner_key_files::{OwnerAct, OwnerKeyFile},
         pending_deletions::PendingDeletions,
         post_feed::{Followed, PostFeed},

@@ -15,8 +15,11 @@ use std::{
 
 use kukuri_application::views::NamedTopic;
 use kukuri_domain::{TopicRef, words};
-use kukuri_node::{Client, Code, Failure, client::ReadQuery};
-use kukuri_terminal::{console::Console, language::say, mailbox, render, subject::Subject};
+use kukuri_node::{
+    Client, Code, Failure,
+    client::{ReadQuery, mailbox},
+};
+use kukuri_terminal::{console::Console, language::say, render, subject::Subject};
 use kukuri_wiring::{Access, Need};
 use serde_json::json;
 
@@ -25,7 +28,7 @@ use crate::{
     args::{ProfileArgs, PutArgs, ShellCommand},
     commands::{
         entries::{KvTopic, Write, deletion_of, is_conditional, key_of, no_value, write_of},
-        posts, reading,
+        reading,
         sending::{self, Sending, Sent},
         state, sync, topics, with_guard,
     },
@@ -255,7 +258,7 @@ impl<'a> Shell<'a> {
         let topic = self.topic()?.clone();
         let posted = self.client().post(&topic, text).await?;
         self.last = Some((topic, Sent::Post(posted.event.id())));
-        posts::answer_posted(self.console, &posted, self.has_mailbox)
+        sending::answer_posted(self.console, &posted, self.has_mailbox)
     }
 
     async fn use_topic(&mut self, topic: &str) -> Result<(), Failure> {

@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use kukuri_application::views::HeardView;
 use kukuri_domain::{PeerId, TopicRef};
-use kukuri_node::Client;
+use kukuri_node::{Client, client::mailbox};
 use tokio::time::{Instant, sleep};
 
-use crate::{language::say, mailbox, text};
+use crate::{language::say, text};
 
 /// The time in which a member who is already connected hears of a change.
 pub const CONNECTED_WITHIN: Duration = Duration::from_secs(2);

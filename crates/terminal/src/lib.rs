@@ -20,7 +20,6 @@ pub mod input;
 pub mod key_requests;
 pub mod keyboard;
 pub mod language;
-pub mod mailbox;
 pub mod profile_flags;
 pub mod qr;
 pub mod quoting;

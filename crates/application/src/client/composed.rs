@@ -9,6 +9,7 @@ mod doctor;
 mod entries;
 pub(super) mod entry_changes;
 pub(super) mod import;
+pub mod mailbox;
 pub(super) mod owner_key_files;
 pub(super) mod pending_deletions;
 pub(super) mod post_feed;

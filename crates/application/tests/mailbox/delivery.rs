@@ -1,7 +1,7 @@
 //! What arrives between people who are never online together.
 
 use kukuri_application::{
-    client::{EntryQuery, EntryWrite},
+    client::{EntryQuery, EntryWrite, mailbox::Needs},
     testing::nostr_relays::Conduct,
     views::{Reach, TopicEvent},
 };
@@ -44,6 +44,32 @@ async fn a_post_gets_its_dot_arrives_unread_and_is_confirmed() {
     assert_eq!(world.sit(&mut oma, confirmed).await, Some(1));
     world.sit(&mut mika, async |_| {}).await;
     assert_eq!(world.sit(&mut oma, confirmed).await, Some(2));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_mailbox_is_enough_if_it_has_the_post_and_nothing_needs_a_member() {
+    let world = World::default();
+    let [mut oma, _jun] = world.family_using(&[ONE]).await;
+    world.start(&mut oma).await;
+    settle().await;
+    let view = oma.client().topic(home()).await.expect("joined");
+    let deposit = async |text: &str, has_files, requires_receipt| {
+        let id = oma.say(text).await;
+        let needs = Needs {
+            has_files,
+            requires_receipt,
+        };
+        let client = oma.client();
+        let found = client
+            .wait_for_deposit(&view, || id, needs, 20 * SECOND)
+            .await;
+        (found.is_in_mailbox, found.is_enough, found.failed.is_some())
+    };
+    assert_eq!(deposit("text", false, false).await, (true, true, false));
+    assert_eq!(deposit("photo", true, false).await, (true, false, false));
+    assert_eq!(deposit("urgent", false, true).await, (true, false, false));
+    world.relays.set(&url(ONE), Conduct::Refuses("blocked: no"));
+    assert_eq!(deposit("refused", false, false).await, (false, false, true));
 }
 
 #[tokio::test(start_paused = true)]

@@ -22,14 +22,14 @@ use kukuri_application::{
 use kukuri_domain::{EntryKey, TopicRef};
 use kukuri_node::{
     Client, Failure,
-    client::{EntryQuery, EntryWrite},
+    client::{EntryQuery, EntryWrite, mailbox},
 };
 use kukuri_terminal::{
     asking::has_terminal,
     console::Console,
     delivery::Delivery,
     language::say,
-    mailbox, quoting,
+    quoting,
     render::{self, Render},
 };
 use kukuri_wiring::Need;

@@ -2,7 +2,7 @@
 
 use std::io::{self, IsTerminal as _, Read as _};
 
-use kukuri_application::{catalogue::problems::PostRemedy, views::PostView};
+use kukuri_application::catalogue::problems::PostRemedy;
 use kukuri_domain::{
     TopicRef,
     encoding::{text_of, with_plain_line_ends},
@@ -11,13 +11,7 @@ use kukuri_domain::{
 };
 use kukuri_node::{Code, Failure};
 use kukuri_terminal::{
-    console::{self, Console},
-    delivery::{Delivery, is_only_in_mailbox, mark_of_post},
-    input,
-    keyboard::END_OF_INPUT,
-    language::say,
-    references::post_ref,
-    render,
+    console, input, keyboard::END_OF_INPUT, language::say, references::post_ref,
 };
 use kukuri_wiring::Need;
 
@@ -77,36 +71,6 @@ pub fn text_given(args: &ProfileArgs, text: Option<&str>) -> Result<String, Fail
             Ok(text)
         }
     }
-}
-
-/// Says what was posted, and how far it has come.
-pub fn answer_posted(
-    console: Console,
-    posted: &PostView,
-    has_mailbox: bool,
-) -> Result<(), Failure> {
-    let state = posted.state;
-    let people = posted.delivery.unwrap_or_default();
-    console.answer(posted, |_| {
-        let files = posted.files.iter().map(render::file_line);
-        let delivery = Delivery {
-            state,
-            people,
-            has_mailbox,
-        };
-        let delivery = if is_only_in_mailbox(people) {
-            mark_of_post(&posted.event, people)
-        } else {
-            delivery.sentence()
-        };
-        let hidden_by = posted.hidden_by.as_ref();
-        let outside = posted
-            .role
-            .and_then(|role| render::community::outside(role, hidden_by));
-        let end = console.render(posted.author.pubkey).end_of(posted);
-        let lines = files.chain([delivery]).chain(end).chain(outside);
-        lines.collect::<Vec<_>>().join("\n")
-    })
 }
 
 /// Bytes of standard input that are counted: input may have no end.

@@ -7,13 +7,12 @@ use kukuri_application::views::{CommunityView, FirstLine, PostView};
 use kukuri_domain::{EventId, EventRef, TopicName, TopicRef, UnixMs, words};
 use kukuri_node::{
     Client, Code, Failure,
-    client::{Before, FindQuery, Posts, ReadQuery, Scope},
+    client::{Before, FindQuery, Posts, ReadQuery, Scope, mailbox},
 };
 use kukuri_terminal::{
     console::Console,
     first_messages::FirstMessages,
     language::say,
-    mailbox,
     references::{author_of, learn},
     render::{self, Render, Rest},
 };

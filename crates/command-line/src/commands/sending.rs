@@ -11,14 +11,19 @@ use kukuri_application::{
 };
 use kukuri_domain::{EventId, FileId, TopicRef};
 pub use kukuri_node::client::Sent;
-use kukuri_node::{Client, Failure, client::Receipts};
+use kukuri_node::{
+    Client, Failure,
+    client::{
+        Receipts,
+        mailbox::{self, Needs},
+    },
+};
 use kukuri_terminal::{
     coming_back::talk_warning,
     console::{Console, aside},
-    delivery::{Delivery, in_the_mailbox, is_only_in_mailbox},
+    delivery::{Delivery, in_the_mailbox, is_only_in_mailbox, mark_of_post},
     files,
     language::say,
-    mailbox,
     quoting::name_or_id,
     render,
 };
@@ -26,10 +31,7 @@ use kukuri_wiring::Access;
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 
-use super::{
-    posts::answer_posted,
-    waiting::{announced, stored_here, through_shared},
-};
+use super::waiting::{announced, stored_here};
 use crate::args::FILE_WAIT_SECS;
 
 /// How long a command waits by default for a member to receive an event.
@@ -168,7 +170,7 @@ impl<'a> Sending<'a> {
         self.deliver_with_files(console, sent, state, false).await
     }
 
-    /// The same. Files do not go into the mailbox, so with them it does not end the wait for a member.
+    /// The same for an event that may have files.
     async fn deliver_with_files(
         &mut self,
         console: Console,
@@ -194,31 +196,29 @@ impl<'a> Sending<'a> {
             }
             return (id.get(), read_delivery(*state).await);
         }
-        let is_mailbox_enough = !has_files && !self.requires_receipt;
-        let talk = mailbox::unopened_talk(&self.view).map(|talk| talk.with.pubkey);
+        let needs = Needs {
+            has_files,
+            requires_receipt: self.requires_receipt,
+        };
+        let view = self.view.clone();
         let member = async {
             self.wait_for_holder(console, sent, &id, state).await;
             read_delivery(*state).await.people.reach == Reach::Everybody
         };
         let deposit = async {
-            if let Some(person) = talk {
-                let is_ready = through_shared(client, console, person, within).await;
-                let view = client.topic(&topic).await.ok().and_then(|it| it.talk);
-                return is_ready && is_mailbox_enough && view.is_some_and(|it| it.hold.is_none());
-            }
-            let mailbox = mailbox::flush(client, &topic, within).await;
-            let people = read_delivery(PostState::default()).await.people;
-            if people.is_in_mailbox && has_files {
+            let deposit = client
+                .wait_for_deposit(&view, || id.get(), needs, within)
+                .await;
+            if deposit.is_in_mailbox && has_files {
                 console.remark(&in_the_mailbox());
             }
-            let is_needed = people.reach != Reach::Everybody && people.people != Some(0);
-            if let Some(mailbox) = mailbox.filter(|_| is_needed) {
-                if !people.is_in_mailbox {
-                    console.remark(&render::mailbox::not_deposited(&mailbox));
-                }
-                warn_of_mailbox(console, &name, &mailbox);
+            if let Some(mailbox) = &deposit.failed {
+                console.remark(&render::mailbox::not_deposited(mailbox));
             }
-            people.is_in_mailbox && is_mailbox_enough
+            if let Some(mailbox) = &deposit.needed {
+                warn_of_mailbox(console, &name, mailbox);
+            }
+            deposit.is_enough
         };
         Box::pin(mailbox::wait_for_both(member, deposit)).await;
         (id.get(), read_delivery(*state).await)
@@ -415,6 +415,36 @@ impl<'a> Sending<'a> {
         }
         Ok(())
     }
+}
+
+/// Says what was posted, and how far it has come.
+pub fn answer_posted(
+    console: Console,
+    posted: &PostView,
+    has_mailbox: bool,
+) -> Result<(), Failure> {
+    let state = posted.state;
+    let people = posted.delivery.unwrap_or_default();
+    console.answer(posted, |_| {
+        let files = posted.files.iter().map(render::file_line);
+        let delivery = Delivery {
+            state,
+            people,
+            has_mailbox,
+        };
+        let delivery = if is_only_in_mailbox(people) {
+            mark_of_post(&posted.event, people)
+        } else {
+            delivery.sentence()
+        };
+        let hidden_by = posted.hidden_by.as_ref();
+        let outside = posted
+            .role
+            .and_then(|role| render::community::outside(role, hidden_by));
+        let end = console.render(posted.author.pubkey).end_of(posted);
+        let lines = files.chain([delivery]).chain(end).chain(outside);
+        lines.collect::<Vec<_>>().join("\n")
+    })
 }
 
 fn warn_of_mailbox(console: Console, topic: &str, mailbox: &MailboxView) {

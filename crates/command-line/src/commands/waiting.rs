@@ -6,12 +6,17 @@ use std::{pin::pin, time::Duration};
 
 use kukuri_application::views::TopicEvent;
 use kukuri_domain::{AuthorId, TopicName, TopicRef};
-use kukuri_node::{Client, Failure, client::NodeEvents};
+use kukuri_node::{
+    Client, Failure,
+    client::{
+        NodeEvents,
+        mailbox::{self, FLUSH_WITHIN},
+    },
+};
 use kukuri_terminal::{
     console::Console,
     heard::{self, CONNECTED_WITHIN, Heard},
     language::say,
-    mailbox::{self, FLUSH_WITHIN},
     render,
     text::with_sign,
 };
@@ -187,29 +192,15 @@ pub async fn until_held(
         false
     };
     let mailboxes = async {
-        match person {
-            Some(person) => through_shared(client, console, person, FLUSH_WITHIN).await,
-            None => false,
+        let Some(person) = person else { return false };
+        let deposit = mailbox::flush_shared(client, person, FLUSH_WITHIN).await;
+        if let Some(mailbox) = &deposit.failed {
+            console.remark(&render::mailbox::not_deposited(mailbox));
         }
+        deposit.is_enough
     };
     let both = mailbox::wait_for_both(member, mailboxes);
     announced(console, stored_here(), both).await;
-}
-
-/// Waits for the mailboxes that carry the request and the first messages of a talk with `person`. Returns whether
-/// one has them, and says why if none has.
-pub async fn through_shared(
-    client: &Client,
-    console: Console,
-    person: AuthorId,
-    within: Duration,
-) -> bool {
-    let shared = mailbox::flush_shared(client, person, within).await;
-    let is_ready = shared.iter().any(|it| mailbox::is_ready_for(it, person));
-    if let Some(first) = shared.first().filter(|_| !is_ready) {
-        console.remark(&render::mailbox::not_deposited(first));
-    }
-    is_ready
 }
 
 /// The line of a command that waits for any member.

@@ -3,10 +3,10 @@
 //! Must never repeat a line while it stays true.
 
 use kukuri_application::views::{Changed, NodeEvent, TopicEvent, TopicView};
-use kukuri_node::{Client, NodeEvents};
+use kukuri_node::{Client, NodeEvents, client::mailbox};
 
 use super::Chat;
-use crate::{mailbox, render};
+use crate::render;
 
 /// What the chat knows and has said about the mailbox.
 #[derive(Default)]

@@ -18,7 +18,10 @@ use kukuri_application::{
     },
 };
 use kukuri_domain::{UnixMs, limits::PARCEL_EVENTS_BYTES_MAX, mailbox::RelayUrl};
-use kukuri_node::size::size_text;
+use kukuri_node::{
+    client::mailbox::{in_use, unopened_talk},
+    size::size_text,
+};
 
 use super::{
     counted,
@@ -27,7 +30,6 @@ use super::{
 };
 use crate::{
     language::{chosen, say},
-    mailbox::{in_use, unopened_talk},
     quoting::{column, literal, name_or_id},
     text,
 };

@@ -18,7 +18,10 @@ use kukuri_domain::{
     peer::{ConnectionState, PeerSpec},
     topic::Visibility,
 };
-use kukuri_node::{client::Posts, size::size_text};
+use kukuri_node::{
+    client::{Posts, mailbox},
+    size::size_text,
+};
 
 use super::{
     clock, counted,
@@ -30,7 +33,6 @@ use super::{
 };
 use crate::{
     language::{self, say},
-    mailbox,
     quoting::{column, name_or_id},
     text,
 };

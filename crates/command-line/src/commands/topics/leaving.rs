@@ -4,13 +4,13 @@
 
 use kukuri_application::views::Standing;
 use kukuri_domain::{TopicRef, topic::Visibility, words};
-use kukuri_node::{Code, Failure};
+use kukuri_node::{Code, Failure, client::mailbox};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
     console::Console,
     heard::Heard,
     language::say,
-    mailbox, render,
+    render,
 };
 use kukuri_wiring::{Access, Need};
 use serde_json::json;

@@ -11,13 +11,15 @@ use kukuri_domain::{
     mailbox::{PROPOSAL_KEY, RelayUrl, read_proposal},
     words,
 };
-use kukuri_node::{Client, Code, Failure};
+use kukuri_node::{
+    Client, Code, Failure,
+    client::mailbox::{self, FLUSH_WITHIN},
+};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
     console::{Console, aside},
     heard::CONNECTED_WITHIN,
     language::say,
-    mailbox::{self, FLUSH_WITHIN},
     render::mailbox as lines,
 };
 use kukuri_wiring::{Access, Need};

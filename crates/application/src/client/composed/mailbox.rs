@@ -1,14 +1,20 @@
-//! Which topics have a mailbox, and the wait for it beside the wait for a member.
+//! The wait for a mailbox, and the rule of when a mailbox is enough.
+//!
+//! A command whose node ends with it waits for two things at once: for a member to receive its event, and for the
+//! mailbox to take it. Once either is enough, the other gets only a moment more.
 //!
 //! Must never send a request about mailboxes unless a topic's view shows one: the node of an earlier release
 //! knows none. Must never fail a command, whose events are stored whatever the relays do.
 
 use std::{pin::pin, time::Duration};
 
-use kukuri_application::views::{MailboxRelayState, MailboxView, Standing, TalkView, TopicView};
-use kukuri_domain::{AuthorId, TopicRef};
-use kukuri_node::Client;
+use kukuri_domain::{AuthorId, EventId, TopicRef};
 use tokio::time::{Instant, timeout};
+
+use crate::{
+    client::Client,
+    views::{MailboxRelayState, MailboxView, Reach, Standing, TalkView, TopicView},
+};
 
 /// How long a command waits for a mailbox. A relay that hangs holds back the others for 15 seconds.
 pub const FLUSH_WITHIN: Duration = Duration::from_secs(20);
@@ -18,6 +24,64 @@ const USUAL_WAIT: Duration = Duration::from_secs(10);
 
 /// How long one wait goes on after the other has succeeded.
 const GRACE: Duration = Duration::from_secs(1);
+
+/// The reasons for which a sender needs a member, even if the mailbox has the event.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Needs {
+    /// The event has files, which do not go into the mailbox.
+    pub has_files: bool,
+    /// The user requires that another device confirms the event.
+    pub requires_receipt: bool,
+}
+
+/// The outcome of a wait for the mailbox.
+#[derive(Debug, Default)]
+pub struct Deposit {
+    /// Whether the sender may stop waiting for a member.
+    pub is_enough: bool,
+    /// Whether the event is in the mailbox of its own topic.
+    pub is_in_mailbox: bool,
+    /// That mailbox, if some member has not confirmed the event.
+    pub needed: Option<MailboxView>,
+    /// A mailbox that should have taken the event, and has not.
+    pub failed: Option<MailboxView>,
+}
+
+impl Client {
+    /// Waits until an own event is in the mailbox, and decides whether that is enough. The topic must have a mailbox.
+    ///
+    /// `id` is called after the wait, because the node may write an entry anew meanwhile. In a talk that has not
+    /// opened, the event travels through the mailboxes of the topics that its two people share.
+    pub async fn wait_for_deposit(
+        &self,
+        view: &TopicView,
+        id: impl FnOnce() -> EventId,
+        needs: Needs,
+        within: Duration,
+    ) -> Deposit {
+        let topic = TopicRef::from(&view.named());
+        let may_be_enough = !needs.has_files && !needs.requires_receipt;
+        if let Some(talk) = unopened_talk(view) {
+            let mut deposit = flush_shared(self, talk.with.pubkey, within).await;
+            // A message that is held back is in no mailbox. A topic that was left meanwhile has no talk.
+            let talk = self.topic(&topic).await.ok().and_then(|it| it.talk);
+            deposit.is_enough &= may_be_enough && talk.is_some_and(|it| it.hold.is_none());
+            return deposit;
+        }
+        let mailbox = flush(self, &topic, within).await;
+        // Without receipts the event does not count as deposited.
+        let receipts = self.receipts(&topic, id()).await.ok();
+        let people = receipts.and_then(|it| it.delivery).unwrap_or_default();
+        let is_needed = people.reach != Reach::Everybody && people.people != Some(0);
+        let needed = mailbox.filter(|_| is_needed);
+        Deposit {
+            is_enough: people.is_in_mailbox && may_be_enough,
+            is_in_mailbox: people.is_in_mailbox,
+            failed: needed.clone().filter(|_| !people.is_in_mailbox),
+            needed,
+        }
+    }
+}
 
 /// The topic's mailbox, if this device uses one.
 pub fn in_use(topic: &TopicView) -> Option<&MailboxView> {
@@ -91,8 +155,8 @@ pub async fn flush_topics(
 }
 
 /// Flushes the mailboxes of the topics that the user shares with `person`, which carry the request and the first
-/// messages of a talk. Returns these mailboxes.
-pub async fn flush_shared(client: &Client, person: AuthorId, within: Duration) -> Vec<MailboxView> {
+/// messages of a talk. It is enough if one of them is ready for that person.
+pub async fn flush_shared(client: &Client, person: AuthorId, within: Duration) -> Deposit {
     let mut shared = Vec::new();
     for topic in flush_topics(client, within, |topic| topic.talk.is_none()).await {
         // A topic that was left meanwhile carries nothing.
@@ -101,11 +165,16 @@ pub async fn flush_shared(client: &Client, person: AuthorId, within: Duration) -
             shared.extend(in_use(&topic).cloned());
         }
     }
-    shared
+    let is_enough = shared.iter().any(|it| is_ready_for(it, person));
+    Deposit {
+        is_enough,
+        failed: shared.into_iter().next().filter(|_| !is_enough),
+        ..Deposit::default()
+    }
 }
 
 /// Whether a relay has all that this device may put there, and `person` uses the mailbox.
-pub fn is_ready_for(mailbox: &MailboxView, person: AuthorId) -> bool {
+fn is_ready_for(mailbox: &MailboxView, person: AuthorId) -> bool {
     let mut missing = mailbox.missing.iter().flatten();
     mailbox.pause.is_none() && has_ready_relay(mailbox) && missing.all(|it| it.pubkey != person)
 }
