@@ -40,7 +40,7 @@ use crate::{
 pub use crate::id::{AuthorId, DeviceId, EventId, IdError};
 pub use compact::WireEvent;
 pub use draft::Draft;
-pub use erased::ERASABLE_KINDS;
+pub use erased::{ERASABLE_KINDS, is_message_part};
 pub use files::{PHOTO_KIND, PhotoOf, without_urls};
 pub use invitation::{INVITATION_KIND, Invitation};
 pub use label::{Label, Page, Subject, Word};

@@ -10,6 +10,7 @@ use rusqlite::{Connection, Row, params};
 use crate::{
     convert::{event_id, signed_event, to_column},
     expiry::{end, has_end},
+    kinds::kinds,
     sql,
 };
 
@@ -28,7 +29,13 @@ pub(crate) use is_erased;
 /// Whether the event in `e` has one of the `ERASABLE_KINDS`, in the words of the index `events_expiring`.
 macro_rules! is_erasable {
     () => {
-        "(e.kind IN (1, 9) OR e.kind IN (7, 1010, 9479, 9481))"
+        concat!(
+            "(e.kind IN ",
+            kinds!(posts),
+            " OR e.kind IN ",
+            kinds!(other_erasable),
+            ")"
+        )
     };
 }
 
@@ -110,14 +117,14 @@ const STRAY_EDITS: &str = concat!(
 );
 
 /// The edits, reactions and small copies of the post `?2`. A small copy has the time of its post.
-const PARTS: &str = "
+const PARTS: &str = concat!("
     SELECT e.* FROM events e WHERE e.id IN (
         SELECT id FROM edits WHERE topic = ?1 AND target = ?2
         UNION ALL SELECT id FROM reactions WHERE topic = ?1 AND target = ?2
         UNION ALL SELECT c.id FROM events p
             CROSS JOIN topic_events t ON t.topic = ?1 AND t.created_at = p.created_at AND t.ms = p.ms
             CROSS JOIN events c ON c.id = t.id
-            WHERE p.id = ?2 AND c.kind = 9481 AND c.author = p.author)";
+            WHERE p.id = ?2 AND c.author = p.author AND c.kind = ", kinds!(small_copy), ")");
 
 #[cfg(test)]
 pub(crate) const QUERIES: &[&str] = &[QUEUE, DELETED, EXPIRED, REPLACED, HOLDERS, PARTS];

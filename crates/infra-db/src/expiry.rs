@@ -62,7 +62,9 @@ macro_rules! ended_posts {
     ($event:literal, $now:literal) => {
         concat!(
             $event,
-            "kind IN (1, 9) AND ",
+            "kind IN ",
+            crate::kinds::kinds!(posts),
+            " AND ",
             crate::expiry::has_end!($event),
             " AND ",
             crate::expiry::end!($event),
@@ -75,7 +77,8 @@ macro_rules! ended_posts {
 
 pub(crate) use {end, ended_posts, has_end, has_expired, is_there};
 
-/// Posts by their end, as schemas 7 to 19 have them. Schema 20 adds other kinds.
+/// Posts by their end, as schemas 7 to 19 have them. Schema 20 adds other kinds. A released migration
+/// runs this text, so its kinds never change.
 pub(crate) const INDEX: &str = concat!(
     "CREATE INDEX IF NOT EXISTS events_expiring ON events (",
     end!(""),

@@ -24,6 +24,7 @@ mod files;
 mod first_seen;
 mod groups;
 mod inbox;
+mod kinds;
 mod limits;
 mod migrations;
 mod names;

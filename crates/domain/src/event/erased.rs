@@ -55,8 +55,13 @@ impl SignedEvent {
 
     /// Whether it is a post, an edit or a reaction. These have an end only if their message disappears.
     pub fn is_message_part(&self) -> bool {
-        has_words(self.kind()) || self.kind() == REACTION_KIND
+        is_message_part(self.kind())
     }
+}
+
+/// Whether events of this kind are posts, edits or reactions.
+pub fn is_message_part(kind: u16) -> bool {
+    has_words(kind) || kind == REACTION_KIND
 }
 
 pub(super) fn is_erased(event: &Event) -> bool {

@@ -44,7 +44,9 @@ macro_rules! is_live {
             $now,
             " AND NOT ",
             crate::erasing::is_erased!(),
-            " AND NOT (o.id IS NOT NULL AND NOT t.keyed AND e.kind <> 5 AND EXISTS (
+            " AND NOT (o.id IS NOT NULL AND NOT t.keyed AND e.kind <> ",
+            crate::kinds::kinds!(deletion),
+            " AND EXISTS (
                 SELECT 1 FROM taken_back b
                 WHERE b.topic = t.topic AND b.target = t.id AND b.author = e.author
                     AND b.at >= t.created_at * 1000 + t.ms))))"
@@ -160,12 +162,16 @@ pub(super) const RECEIVED: &str = "
 /// The own events in `e` that are dated ahead of the second `?2` and the millisecond `?3`, at most `?4`.
 macro_rules! dated_ahead {
     () => {
-        "
+        concat!(
+            "
     FROM own_events o CROSS JOIN events e ON e.id = o.id
     WHERE o.topic = ?1 AND o.held_by = 0 AND (o.created_at, o.ms) > (?2, ?3)
-        AND e.kind IN (1, 5, 7, 9, 1010)
+        AND e.kind IN ",
+            crate::kinds::kinds!(message_parts_and_deletions),
+            "
     ORDER BY o.created_at, o.ms, o.id
     LIMIT ?4"
+        )
     };
 }
 

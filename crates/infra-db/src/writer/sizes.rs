@@ -18,7 +18,11 @@ use crate::{convert::to_column, sql};
 /// The size of the event in `e`, as `reading::bytes_of` computes it.
 macro_rules! size {
     () => {
-        "512 + octet_length(e.tags) + octet_length(e.content) * (1 + (e.kind IN (1, 9)))"
+        concat!(
+            "512 + octet_length(e.tags) + octet_length(e.content) * (1 + (e.kind IN ",
+            crate::kinds::kinds!(posts),
+            "))"
+        )
     };
 }
 

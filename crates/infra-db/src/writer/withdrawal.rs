@@ -19,17 +19,21 @@ use super::{
 };
 use crate::{
     convert::{EVENT, EVENT_COLUMNS, signed_event, to_column},
+    kinds::kinds,
     sql,
 };
 
 /// The writes that nobody holds, with their positions in the order of arrival.
-const WRITTEN_AFTER: &str = "
+const WRITTEN_AFTER: &str = concat!(
+    "
     SELECT e.*, e.rowid AS place
     FROM topic_events t
     CROSS JOIN events e ON e.id = t.id
     CROSS JOIN own_events o
         ON o.topic = t.topic AND o.created_at = t.created_at AND o.ms = t.ms AND o.id = t.id
-    WHERE t.topic = ?1 AND (t.created_at, t.ms) > (?2, ?3) AND e.kind = 30078 AND o.held_by = 0";
+    WHERE t.topic = ?1 AND (t.created_at, t.ms) > (?2, ?3) AND o.held_by = 0 AND e.kind = ",
+    kinds!(entry)
+);
 
 const CAME_AFTER: &str = "
     SELECT EXISTS (

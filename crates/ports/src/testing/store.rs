@@ -27,7 +27,10 @@ use std::{
 use async_trait::async_trait;
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, FileId, PeerId, SignedEvent, TopicId, UnixMs, VerifiedEvent,
-    event::{EDIT_KIND, is_post, membership::Member},
+    event::{
+        is_post,
+        membership::{Member, is_deletion},
+    },
 };
 use tokio::sync::watch;
 
@@ -226,7 +229,7 @@ impl Topic {
         let ahead = Vec::from_iter(rows.take_while(|row| row.event.order().at().is_ahead_of(now)));
         let is_meant = |row: &&Row| {
             let is_unheld = row.own.as_ref().is_some_and(|own| own.holders.is_empty());
-            is_unheld && [1, 5, 7, 9, EDIT_KIND].contains(&row.event.kind())
+            is_unheld && (row.event.is_message_part() || is_deletion(row.event.kind()))
         };
         let rows = ahead.into_iter().rev().filter(is_meant);
         rows.map(|row| &row.event).take(limit as usize)
