@@ -4,6 +4,7 @@
 //! second to print what others posted; the chat, which stays open for days, does without.
 
 mod completion;
+mod history;
 pub mod news;
 
 use std::{
@@ -18,18 +19,16 @@ use std::{
 };
 
 use reedline::{
-    ColumnarMenu, DefaultHinter, Emacs, ExternalPrinter, FileBackedHistory, KeyCode, KeyModifiers,
-    MenuBuilder as _, Prompt, PromptEditMode, PromptHistorySearch, Reedline, ReedlineEvent,
-    ReedlineMenu, Signal, default_emacs_keybindings,
+    ColumnarMenu, DefaultHinter, Emacs, ExternalPrinter, KeyCode, KeyModifiers, MenuBuilder as _,
+    Prompt, PromptEditMode, PromptHistorySearch, Reedline, ReedlineEvent, ReedlineMenu, Signal,
+    default_emacs_keybindings,
 };
 use tokio::sync::mpsc;
 
 use crate::{console, language::say, screen::Typed};
 
 pub use completion::{LineCompleter, TopicInUse};
-
-/// Lines that the arrow keys bring back.
-const HISTORY_MAX: usize = 1_000;
+use history::HistoryFile;
 
 /// Messages that wait to be printed above the line.
 const MESSAGES_MAX: usize = 1_024;
@@ -46,8 +45,14 @@ pub struct Editor {
 }
 
 impl Editor {
-    /// Starts the thread; it ends with this, or with the line that is being typed.
-    pub fn start(completer: LineCompleter, history: PathBuf, has_colours: bool) -> Self {
+    /// Starts the thread; it ends with this, or with the line that is being typed. The lines for which `is_message`
+    /// holds stay out of the file `history`.
+    pub fn start(
+        completer: LineCompleter,
+        history: PathBuf,
+        is_message: fn(&str) -> bool,
+        has_colours: bool,
+    ) -> Self {
         let (ask, asked) = sync_mpsc::channel();
         let (sender, typed) = mpsc::channel(1);
         if console::is_dumb() {
@@ -64,10 +69,21 @@ impl Editor {
         let stop = Arc::new(AtomicBool::new(false));
         let messages = ExternalPrinter::new(MESSAGES_MAX);
         let printer = messages.sender();
-        let editor = reedline(completer, history, has_colours)
+        let editor = reedline(completer, has_colours)
             .with_external_printer(messages)
             .with_break_signal(stop.clone());
-        std::thread::spawn(move || read(editor, &asked, &sender));
+        let (editor, file) = match HistoryFile::open(history, is_message) {
+            Ok((file, lines)) => (editor.with_history(Box::new(lines)), Some(file)),
+            Err(error) => {
+                console::aside(&say!(
+                    "kukuri cannot keep a history of your lines: {why}",
+                    "行の履歴を保存できません: {why}",
+                    why = error.to_string()
+                ));
+                (editor, None)
+            }
+        };
+        std::thread::spawn(move || read(editor, file, &asked, &sender));
         Self {
             ask,
             typed,
@@ -99,7 +115,7 @@ impl Editor {
     }
 }
 
-fn reedline(completer: LineCompleter, history: PathBuf, has_colours: bool) -> Reedline {
+fn reedline(completer: LineCompleter, has_colours: bool) -> Reedline {
     let mut keys = default_emacs_keybindings();
     let tab = vec![
         ReedlineEvent::Menu(MENU.to_owned()),
@@ -121,35 +137,25 @@ fn reedline(completer: LineCompleter, history: PathBuf, has_colours: bool) -> Re
         .with_ansi_colors(has_colours)
         .use_bracketed_paste(true);
     // Without colours a hint would look like what was typed.
-    let editor = if has_colours {
+    if has_colours {
         editor.with_hinter(Box::new(DefaultHinter::default()))
     } else {
         editor
-    };
-    match FileBackedHistory::with_file(HISTORY_MAX, history) {
-        Ok(history) => editor.with_history(Box::new(history)),
-        Err(error) => {
-            let why = error.to_string();
-            console::aside(&say!(
-                "kukuri cannot keep a history of your lines: {why}",
-                "行の履歴を保存できません: {why}",
-                why = why
-            ));
-            editor
-        }
     }
 }
 
 fn read(
     mut editor: Reedline,
+    mut file: Option<HistoryFile>,
     asked: &sync_mpsc::Receiver<TopicPrompt>,
     typed: &mpsc::Sender<Typed>,
 ) {
     while let Ok(prompt) = asked.recv() {
-        let line = editor.read_line(&prompt);
-        // A line that cannot be remembered was still typed.
-        let _ = editor.sync_history();
-        let line = line_of(line);
+        let line = line_of(editor.read_line(&prompt));
+        if let (Some(file), Typed::Line(line)) = (&mut file, &line) {
+            // A line that cannot be remembered was still typed.
+            let _ = file.add(line);
+        }
         let is_last = line == Typed::End;
         if typed.blocking_send(line).is_err() || is_last {
             return;

@@ -175,6 +175,35 @@ fn slow_a_shell_on_a_terminal_completes_remembers_and_goes_on_after_an_error() {
 
 #[test]
 #[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_history_file_keeps_no_message() {
+    let scene = Scene::with_node();
+    scene.json(&["topic", "join", "lobby"]);
+    let history = scene.home.path().join("shell_history");
+    fs::write(&history, "topics\npost from an earlier version\nget post\n").expect("written");
+    let mut terminal = Terminal::start(&mut scene.home.kukuri(&["shell", "lobby"]));
+    terminal.wait_for("#lobby  public topic");
+    terminal.wait_for("#lobby");
+    terminal.press(" get hidden\r");
+    terminal.wait_for("there is no key 'hidden' here");
+    terminal.wait_for("#lobby");
+    terminal.press("post the door code is 4711\r");
+    terminal.wait_for("stored here");
+    // Until the shell ends, the arrow key still brings it back.
+    terminal.wait_for("#lobby");
+    terminal.press("\x1b[A");
+    terminal.wait_for("post the door code is 4711");
+    terminal.press("\x03");
+    terminal.wait_for("#lobby");
+    terminal.press("exit\r");
+    assert_eq!(terminal.end(), Some(0));
+    let lines = fs::read_to_string(&history).expect("text");
+    assert_eq!(lines, "topics\nget post\nexit\n");
+    let mode = fs::metadata(history).expect("kept").permissions().mode();
+    assert_eq!(mode & 0o777, 0o600);
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
 fn slow_what_others_post_appears_above_the_line() {
     let scene = Scene::with_node();
     let other = Home::new();

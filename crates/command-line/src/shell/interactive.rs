@@ -18,7 +18,7 @@ use kukuri_terminal::{
 };
 use tokio::{runtime::Handle, sync::watch, task::JoinSet};
 
-use super::{Next, Shell};
+use super::{Next, Shell, line::is_post};
 use crate::args::{ShellLine, in_users_language};
 
 pub(super) async fn run(
@@ -35,7 +35,7 @@ pub(super) async fn run(
         commands: in_users_language(ShellLine::command()),
         runtime: Handle::current(),
     };
-    let mut editor = Editor::start(completer, history, shell.console.has_colours());
+    let mut editor = Editor::start(completer, history, is_post, shell.console.has_colours());
     let (topic, followed) = watch::channel(shell.topic.clone());
     let mut news = JoinSet::new();
     news.spawn(news::print(

@@ -43,6 +43,12 @@ pub(super) fn parsed(line: &str) -> Result<Parsed, Failure> {
     }
 }
 
+/// Whether a line has the command `post`, even if the rest of it is wrong.
+pub(super) fn is_post(line: &str) -> bool {
+    let command = line.split_whitespace().next().unwrap_or_default();
+    command.replace(['\'', '"'], "") == "post"
+}
+
 fn split(line: &str) -> Result<Vec<String>, Failure> {
     match words(line) {
         Ok(words) => Ok(words.into_iter().map(|word| word.text).collect()),
@@ -116,7 +122,10 @@ mod tests {
             ("post \"a\\nb\"", "a\nb"),
             ("post 'a' and 'b'", "'a' and 'b'"),
             ("post -1", "-1"),
+            ("'post' quoted", "quoted"),
+            ("  post\tindented", "indented"),
         ] {
+            assert!(is_post(line), "{line}");
             match command(line) {
                 ShellCommand::Post { text: found } => assert_eq!(found, text),
                 other => panic!("{other:?}"),
