@@ -6,8 +6,8 @@
 //!   serves bots in the order of arrival. Each passes its posts through `complete`, which adds what is not in the post
 //!   itself.
 //!
-//! One topic of the user may be several topics in the store. A community has a second one with the posts that its moderators
-//! have approved, and a recreated topic or a renewed direct message has *earlier* ones. A
+//! One topic of the user may be several topics in the store. A community has a second one with the posts that its
+//! moderators have approved, and a recreated topic or a renewed direct message has *earlier* ones. A
 //! [`Source`](super::scope::Source) lists them for one request, and the one that has a post is called its *holder*.
 
 pub(crate) mod arrivals;
