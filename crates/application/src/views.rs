@@ -385,6 +385,11 @@ pub struct PostView {
     )]
     #[cfg_attr(feature = "typescript", ts(optional, type = "string"))]
     pub expires_at: Option<UnixMs>,
+    /// Whether it has no end although the topic had a timer when it was written. Its writer's device had not heard of
+    /// the timer, or runs an older version. A `post` event does not have it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub has_missed_timer: bool,
     /// Its latest edit.
     #[serde(default)]
     pub edited: Option<EditedView>,
@@ -561,6 +566,7 @@ impl PostView {
             earlier_topic_id: None,
             is_undelivered: false,
             is_doubtful: false,
+            has_missed_timer: false,
         }
     }
 

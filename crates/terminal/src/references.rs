@@ -88,7 +88,8 @@ impl PostName {
     }
 }
 
-/// A post that came just now, with what its event lacks: what it quotes, and whether a thief may have written it.
+/// A post that came just now, with what its event lacks: what it quotes, whether a thief may have written it,
+/// and whether it has missed the timer.
 pub async fn read_again(client: &Client, topic: impl Into<TopicRef>, post: PostView) -> PostView {
     // A quote that cannot be read is shown as missing.
     let read = client.posts(topic, vec![post.event.id()]).await;
@@ -98,6 +99,7 @@ pub async fn read_again(client: &Client, topic: impl Into<TopicRef>, post: PostV
     PostView {
         quote: read.quote,
         is_doubtful: read.is_doubtful,
+        has_missed_timer: read.has_missed_timer,
         ..post
     }
 }

@@ -1,5 +1,5 @@
-// Above a composer: the topic's timer, who has changed it, and how many own messages ended unconfirmed.
-// A dialog that posts into a topic shows only the timer.
+// Above a composer: the topic's timer, who has changed it, and how many own messages missed it or ended
+// unconfirmed. A dialog that posts into a topic shows only the timer.
 import { Timer } from "lucide-react";
 import { isolated, nameOf } from "../domain/names";
 import { daysOf } from "../domain/timer";
@@ -9,6 +9,7 @@ import type { TimerView, TopicId, TopicView } from "../ipc/bindings";
 import { useApp } from "../stores/app/app";
 import { useView } from "../stores/app/view";
 import { attempt } from "../stores/files/files";
+import { showPostById } from "../stores/posts/navigation";
 import { useTopics } from "../stores/topics/topics";
 import { Button } from "./Button";
 import { Notice } from "./Notice";
@@ -37,8 +38,28 @@ export function TimerLine({ id, onDismissed }: { id: TopicId; onDismissed: () =>
     const name = by.pubkey === own ? t.ownDevice : t.person(isolated(nameOf(by)));
     return ms === 0 ? t.turnedOff(name) : t.changed(name, daysOf(ms));
   };
+  const missed = change?.missed_posts ?? [];
+  const [newestMissed] = missed;
   return (
     <>
+      {newestMissed === undefined ? null : (
+        <Notice
+          kind="warn"
+          isAlert
+          actions={
+            <Button
+              size="small"
+              onClick={() => {
+                showPostById(id, newestMissed);
+              }}
+            >
+              {t.showMissed}
+            </Button>
+          }
+        >
+          {t.ownMissed(missed.length)}
+        </Notice>
+      )}
       {unconfirmed === undefined ? null : (
         <Notice kind="warn" actions={button(null, unconfirmed)}>
           {t.unconfirmed(unconfirmed)}

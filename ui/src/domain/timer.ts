@@ -10,6 +10,10 @@ export const TIMERS_MS = [7 * DAY_MS, 28 * DAY_MS, DAY_MS] as const;
 /** 0 without a timer. */
 export const timerOf = (topic: TopicView | undefined): number => topic?.timer?.duration_ms ?? 0;
 
+/** The write that set the timer, or that switched it off if the user has yet to see that. */
+export const timerRevision = (topic: TopicView | undefined): string | undefined =>
+  (topic?.timer ?? topic?.timer_change)?.revision;
+
 export const daysOf = (ms: number): number => Math.round((10 * ms) / DAY_MS) / 10;
 
 export const canHaveTimer = (topic: TopicView): boolean =>

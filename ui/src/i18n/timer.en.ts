@@ -15,6 +15,12 @@ export const timerEn = {
   notSet: "The timer was not changed",
   composer: (days: number) => `Disappears after ${time(days)}`,
   mark: (when: string) => `Disappears: ${when}`,
+  missed: "Does not disappear: it was written without the timer.",
+  ownMissed: (n: number) =>
+    n === 1
+      ? "1 of your messages was written without the timer, and does not disappear. You can delete it."
+      : `${String(n)} of your messages were written without the timer, and do not disappear. You can delete them.`,
+  showMissed: "Show",
   person: (name: string) => name,
   ownDevice: "Another device of yours",
   changed: (name: string, days: number) => `${name} set disappearing messages to ${time(days)}.`,

@@ -16,6 +16,10 @@ export const timerJa: typeof timerEn = {
   notSet: "タイマーを変更できませんでした",
   composer: (days) => `送信から ${time(days)}で消えます`,
   mark: (when) => `${when} に消えます`,
+  missed: "タイマーなしで書かれたため、消えません。",
+  ownMissed: (n) =>
+    `自分のメッセージ ${String(n)} 件は、タイマーなしで書かれたため消えません。必要なら削除してください。`,
+  showMissed: "表示",
   person: (name) => `${name} さん`,
   ownDevice: "自分の別のデバイス",
   changed: (name, days) => `${name}が消えるメッセージを ${time(days)}に設定しました。`,

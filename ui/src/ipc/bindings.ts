@@ -1601,6 +1601,7 @@ export type FoundView = {
   is_erased?: boolean;
   /** When it disappears. */
   expires_at?: string;
+  has_missed_timer?: boolean;
   /** Its latest edit. */
   edited: EditedView | null;
   /** When the user bookmarked it. */
@@ -2221,6 +2222,7 @@ export type NodeEvent = {
     is_erased?: boolean;
     /** When it disappears. */
     expires_at?: string;
+    has_missed_timer?: boolean;
     /** Its latest edit. */
     edited: EditedView | null;
     /** When the user bookmarked it. */
@@ -2731,6 +2733,7 @@ export type PostView = {
   is_erased?: boolean;
   /** When it disappears. */
   expires_at?: string;
+  has_missed_timer?: boolean;
   /** Its latest edit. */
   edited: EditedView | null;
   /** When the user bookmarked it. */
@@ -3676,6 +3679,8 @@ export type TimerView = {
   by: AuthorView;
   /** The id of the key-value write that set it. */
   revision: EventId;
+  /** In a `timer_change`: those of the user's latest posts that have missed a timer, newest first. */
+  missed_posts?: Array<EventId>;
 };
 
 /** A file, and a topic for which it is here. */
@@ -3855,6 +3860,7 @@ export type UnconfirmedMessage = {
   is_confirmed_by_any: boolean;
   /** When it disappears. */
   expires_at?: string;
+  has_missed_timer?: boolean;
 };
 
 /** A relay that failed the test which a node runs before it uses one. */

@@ -47,6 +47,29 @@ fn slow_a_member_is_told_of_a_change_until_she_dismisses_it() {
     );
 }
 
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_message_that_has_missed_the_timer_is_marked_until_its_writer_deletes_it() {
+    let (mika, _node) = owner();
+    let ken = member(&mika, "ken");
+    ok(&mika, &["topic", "timer", "family", "1d", "--wait", "0"]);
+    let posted = json_of(&ken, &["post", "family", "4711", "--wait", "0"]);
+    assert!(posted["expires_at"].is_null(), "{posted}");
+    let _kens = up_near(&ken, &mika);
+    let mark = "does not disappear: it was written without the timer";
+    for home in [&mika, &ken] {
+        until("it is marked", || {
+            ok(home, &["read", "family"]).out.contains(mark)
+        });
+    }
+    let id = &posted["event"]["id"].as_str().expect("an id")[..8];
+    let hint = format!("to delete it: kukuri delete family {id}");
+    assert!(!ok(&mika, &["status"]).out.contains("of your messages"));
+    ok(&ken, &["status"]).check(0, &["1 of your messages", &hint]);
+    ok(&ken, &["delete", "family", id]);
+    assert!(!ok(&ken, &["status"]).out.contains("of your messages"));
+}
+
 #[cfg(unix)]
 #[test]
 #[ignore = "starts the program: cargo xtask test slow"]

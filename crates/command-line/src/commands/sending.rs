@@ -310,6 +310,10 @@ impl<'a> Sending<'a> {
     ) -> Result<(), Failure> {
         self.follow_post(console, &mut post).await;
         let confirmed = self.check_receipt(post.state, &post.files);
+        // This device may have heard of a timer while it waited. After a failure, the next `read` says so.
+        if let Ok(read) = self.client.posts(&self.topic, vec![post.event.id()]).await {
+            post.has_missed_timer = read.iter().any(|read| read.has_missed_timer);
+        }
         if let Some(notes) = &self.notes {
             let answered = console.answer(&post, |post| match post.state.held_by {
                 0 => say!("saved in {notes}", "{notes} に保存しました", notes = notes),
@@ -325,6 +329,13 @@ impl<'a> Sending<'a> {
             return answered.and(confirmed);
         }
         answer_posted(console, &post, self.has_mailbox())?;
+        if post.has_missed_timer
+            && let Ok(view) = self.client.topic(&self.topic).await
+        {
+            for notice in render::timer::notices(&view) {
+                console.remark(&notice);
+            }
+        }
         self.say_way_of_first_messages(console).await;
         let ids = post.files.iter().map(|file| file.id);
         warn_of_only_here(self.access, console, self.topic, ids).await;

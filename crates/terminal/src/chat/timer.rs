@@ -38,6 +38,9 @@ impl Chat {
         let change = topic.timer_change.as_ref().map(|change| change.revision);
         if let Some(line) = timer::change(topic).filter(|_| change != self.timer.change) {
             self.remark_plainly(&line);
+            for line in timer::missed(topic).into_iter().flatten() {
+                self.remark_plainly(&line);
+            }
             if self.has_commands {
                 // After a failure, the next chat says it again.
                 let _ = self

@@ -8,8 +8,14 @@ use super::{Render, devices::person_name, duration};
 use crate::{language::say, quoting::name_or_id};
 
 impl<Tz: TimeZone> Render<Tz> {
-    /// The mark of a post that has an end.
+    /// The mark of a post that has an end, or has missed the timer.
     pub fn end_of(&self, post: &PostView) -> Option<String> {
+        if post.has_missed_timer {
+            return Some(say!(
+                "does not disappear: it was written without the timer",
+                "タイマーなしで書かれたため、消えません"
+            ));
+        }
         let end = self.local(post.expires_at?)?.naive_local();
         Some(say!(
             "disappears {end}",
@@ -81,6 +87,40 @@ pub(crate) fn change(topic: &TopicView) -> Option<String> {
     })
 }
 
+/// Tells the user of their own messages that have missed the timer, and how to delete the newest one.
+pub fn missed(topic: &TopicView) -> Option<[String; 2]> {
+    let posts = &topic.timer_change.as_ref()?.missed_posts;
+    let id = posts.first()?.short();
+    let topic = name_or_id(topic);
+    Some(match posts.len() {
+        1 => [
+            say!(
+                "1 of your messages was written without the timer, and does not disappear",
+                "自分のメッセージ 1 件は、タイマーなしで書かれたため消えません"
+            ),
+            say!(
+                "to delete it: kukuri delete {topic} {id}",
+                "削除するには: kukuri delete {topic} {id}",
+                topic = topic,
+                id = id
+            ),
+        ],
+        n => [
+            say!(
+                "{n} of your messages were written without the timer, and do not disappear",
+                "自分のメッセージ {n} 件は、タイマーなしで書かれたため消えません",
+                n = n
+            ),
+            say!(
+                "to delete the newest: kukuri delete {topic} {id}",
+                "最新の 1 件を削除するには: kukuri delete {topic} {id}",
+                topic = topic,
+                id = id
+            ),
+        ],
+    })
+}
+
 /// Counts the own messages that may not have arrived in time.
 pub(crate) fn unconfirmed(topic: &TopicView) -> Option<String> {
     match topic.expired_unconfirmed {
@@ -107,7 +147,9 @@ pub(crate) fn how_to_dismiss(topic: &TopicView) -> String {
 
 /// The notices that the user has not dismissed.
 pub fn notices(topic: &TopicView) -> Vec<String> {
-    let mut lines = Vec::from_iter(change(topic).into_iter().chain(unconfirmed(topic)));
+    let mut lines = Vec::from_iter(change(topic));
+    lines.extend(missed(topic).into_iter().flatten());
+    lines.extend(unconfirmed(topic));
     if !lines.is_empty() {
         lines.push(how_to_dismiss(topic));
     }

@@ -418,6 +418,7 @@ fn topic(state: Option<ConnectionState>) -> TopicView {
             duration_ms: 86_400_000,
             by: author(None),
             revision: EventId([4; 32]),
+            missed_posts: vec![EventId([5; 32])],
         })
     });
     TopicView {
@@ -628,6 +629,7 @@ fn full_post() -> PostView {
         is_erased: true,
         is_undelivered: true,
         is_doubtful: true,
+        has_missed_timer: true,
         ..bare_post()
     }
 }

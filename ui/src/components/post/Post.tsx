@@ -22,6 +22,7 @@ import { showPerson } from "../../stores/posts/actions";
 import { useNicknames } from "../../stores/people/contacts";
 import { useHasSheets } from "../../stores/app/device";
 import { addChange } from "../../stores/writing/changes";
+import { deleteSoon } from "../../stores/writing/deletions";
 import { useEdits } from "../../stores/writing/edits";
 import { showPostById } from "../../stores/posts/navigation";
 import { useSettings } from "../../stores/app/settings";
@@ -36,6 +37,7 @@ import { deliveryWords } from "../signs/DeliveryMark";
 import { TopicName } from "../TopicName";
 import { AuthorKey } from "./AuthorKey";
 import { Doubtful } from "./Doubtful";
+import { MissedTimer } from "./MissedTimer";
 import { PostContent } from "./PostContent";
 import { itemsOf, NOTHING_UNDER, type Under } from "./postMenu";
 import { PostTools } from "./PostTools";
@@ -330,6 +332,17 @@ export const Post = memo(function Post(props: PostProps) {
         )}
         {hasReplies && wishes.onOpen !== null ? (
           <RepliesLine post={post} isBrief={isBubble} onOpen={wishes.onOpen} />
+        ) : null}
+        {post.has_missed_timer === true && !isDeleted ? (
+          <MissedTimer
+            onDelete={
+              isOwn && !isReadOnly
+                ? () => {
+                    deleteSoon(topic, post);
+                  }
+                : null
+            }
+          />
         ) : null}
         {remark == null ? null : <p className="delivery-remark">{remark}</p>}
       </div>

@@ -2,7 +2,7 @@
 import { act, fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { en } from "../../i18n/en";
-import type { TopicView } from "../../ipc/bindings";
+import type { PostView, TopicView } from "../../ipc/bindings";
 import type { World } from "../../ipc/mock";
 import { arrive, fail } from "../../ipc/mock/world";
 import { FAMILY, FAMILY_NOW, KEN_TALK } from "../../ipc/mock/family";
@@ -115,6 +115,28 @@ it("a forward shows the timer of its target, which may be the notes, and goes wi
   await user.click(dialog().getByRole("button", { name: en.messages.forward.item }));
   await screen.findByText(en.messages.forward.failed);
   expect(forward).toHaveBeenCalledWith(expect.objectContaining({ timer_ms: 7 * DAY_MS }));
+});
+
+it("a post that has missed the timer is marked when the timer is heard of, and its writer can delete it", async () => {
+  const { mock, user } = await openFamily();
+  const posts = mock.world.posts.get(FAMILY) ?? [];
+  const own = posts.findLast(({ event }) => event.pubkey === mock.world.own.pubkey) as PostView;
+  own.has_missed_timer = true;
+  const change = { ...timer(7), missed_posts: [own.event.id] };
+  changeTopic(mock, FAMILY, { timer: timer(7), timer_change: change });
+  expect(screen.getByText(/1 of your messages was written without the timer/)).toBeVisible();
+  await screen.findByText(en.timer.missed);
+
+  act(() => {
+    arrive(mock.world, FAMILY, KEN, "from an old version");
+  });
+  const his = await screen.findByText("from an old version", { selector: ".post-text" });
+  (posts.at(-1) as PostView).has_missed_timer = true;
+  await within(his.closest("article") as HTMLElement).findByText(en.timer.missed);
+
+  await user.click(button(en.deletePost));
+  await act(() => vi.advanceTimersByTimeAsync(15_000));
+  expect(argsOf(mock, "delete")).toMatchObject([{ id: own.event.id }]);
 });
 
 it("each notice dismisses only what it shows", async () => {

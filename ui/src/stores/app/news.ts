@@ -288,9 +288,13 @@ function touchesLastPost(topic: string, news: TopicNews): boolean {
   return news.changed.has(id) || news.states.has(id) || hasOtherHolders(last, news);
 }
 
-/** Whether an unread post may have been deleted, or one that is dated ahead replaced or confirmed. */
+/**
+ * Whether an unread post or an own one that has missed the timer may have been deleted, or one that is dated ahead
+ * replaced or confirmed.
+ */
 function touchesCounts(topic: string, news: TopicNews): boolean {
   const known = useTopics.getState().topics.find((one) => one.id === topic);
+  if (known?.timer_change?.missed_posts?.some((id) => news.changed.has(id)) === true) return true;
   if (known?.dated_ahead !== undefined) return news.changed.size + news.states.size > 0;
   return known !== undefined && known.unread > 0 && news.changed.size > 0;
 }

@@ -2,6 +2,7 @@
 // something changed; only a read gives a post's reactions, its parent and who has it.
 import { create } from "zustand";
 import { isPicture } from "../../domain/files";
+import { timerRevision } from "../../domain/timer";
 import { PAGE } from "../../domain/window";
 import * as ipc from "../../ipc";
 import type { PostView } from "../../ipc/bindings";
@@ -11,6 +12,7 @@ import type { TopicNews } from "../app/news-parts";
 import { useView } from "../app/view";
 import { destinationOf, useDrafts } from "../writing/drafts";
 import { useSearch } from "./search";
+import { useTopics } from "../topics/topics";
 import { useThread } from "./thread";
 import { useTimeline } from "./timeline";
 
@@ -75,8 +77,15 @@ export function collectStale(topic: string, news: TopicNews): void {
   // The small copy of a picture may have come before its post.
   const mayHaveCopies = ({ event: { id }, files = [] }: PostView) =>
     arrived.has(id) && files.some(isPicture);
+  const known = useTopics.getState().topics.find(({ id }) => id === topic);
+  const mayHaveMissedTimer = ({ event: { id }, expires_at }: PostView) =>
+    arrived.has(id) && expires_at === undefined && timerRevision(known) !== undefined;
   const stale = heldIn(topic).filter(
-    (post) => isStale(post) || mayHaveCopies(post) || hasOtherHolders(post, news),
+    (post) =>
+      isStale(post) ||
+      mayHaveCopies(post) ||
+      mayHaveMissedTimer(post) ||
+      hasOtherHolders(post, news),
   );
   collect(topic, [...stale, ...shownElsewhere(topic).filter(({ event }) => changed.has(event.id))]);
 }

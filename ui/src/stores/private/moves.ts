@@ -1,6 +1,7 @@
 // Keeps the screen in step with moves to recreated topics, on whichever device the user makes them. Must never
 // move the user unasked: a thief can offer a move too.
 import { predecessorOf, successorOf } from "../../domain/moves";
+import { timerRevision } from "../../domain/timer";
 import { unreadAfterMark } from "../../domain/unread";
 import * as ipc from "../../ipc";
 import type { AppError, MoveOfferView, TopicId, TopicView } from "../../ipc/bindings";
@@ -31,7 +32,7 @@ export function watchMoves(own: string): () => void {
   const stopTopics = useTopics.subscribe(({ topics }, before) => {
     if (topics === before.topics) return;
     reloadMoved(topics, before.topics, own);
-    reloadDoubted(topics, before.topics);
+    reloadMarked(topics, before.topics);
     leaveStopped(topics, before.topics);
     bringRefused();
     askOnce();
@@ -97,12 +98,18 @@ function reloadMoved(
   }
 }
 
-/** The owner's notice marks posts that are on screen already, and the choice to stay clears them. */
-function reloadDoubted(topics: readonly TopicView[], before: readonly TopicView[]): void {
+/**
+ * The owner's notice marks posts that are on screen already, and the choice to stay clears them. A timer of which
+ * this device hears late marks posts too.
+ */
+function reloadMarked(topics: readonly TopicView[], before: readonly TopicView[]): void {
   const { opened, recheck } = useTimeline.getState();
-  for (const { id, replaced } of topics) {
+  for (const topic of topics) {
+    const { id, replaced } = topic;
     const known = before.find((one) => one.id === id);
-    if (known === undefined || known.replaced?.by.pubkey === replaced?.by.pubkey) continue;
+    if (known === undefined) continue;
+    const hasSameNotice = known.replaced?.by.pubkey === replaced?.by.pubkey;
+    if (hasSameNotice && timerRevision(known) === timerRevision(topic)) continue;
     if (opened.includes(id)) void recheck(id);
     if (useThread.getState().topic === id) void useThread.getState().reload();
   }

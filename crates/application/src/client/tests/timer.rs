@@ -94,6 +94,61 @@ async fn a_post_gets_the_timer_that_its_writer_knows_and_passes_its_end_on() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_post_that_has_missed_the_timer_is_marked_and_its_writer_is_told() {
+    let hub = Hub::new();
+    let (aya, ken, _) = family(&hub).await;
+    let before = ken.post(FAMILY, "before").await;
+    ken.connect(&hub, &[&aya], false).await;
+    aya.set_timer(FAMILY, WEEK).await;
+    let unaware = ken.post(FAMILY, "unaware").await;
+    assert!(!ken.find(FAMILY, unaware).await.has_missed_timer);
+    ken.connect(&hub, &[&aya], true).await;
+    let timed = ken.post(FAMILY, "timed").await;
+    let told = async || {
+        let change = ken.topic(FAMILY).await.timer_change;
+        change.expect("told").missed_posts
+    };
+    assert_eq!(told().await, [unaware]);
+
+    settle().await;
+    aya.client.set_timer(name(FAMILY), 0).await.expect("set");
+    let after = aya.post(FAMILY, "after").await;
+    settle().await;
+    for device in [&aya, &ken] {
+        for id in [before, unaware, timed, after] {
+            let post = device.find(FAMILY, id).await;
+            assert_eq!(post.has_missed_timer, id == unaware, "{}", post.text());
+            assert_eq!(post.expires_at.is_some(), id == timed, "{}", post.text());
+        }
+    }
+
+    let deleted = ken.client.delete(name(FAMILY), unaware).await;
+    deleted.expect("deleted");
+    assert_eq!(told().await, []);
+    assert!(!ken.find(FAMILY, unaware).await.has_missed_timer);
+}
+
+#[tokio::test(start_paused = true)]
+async fn no_post_misses_a_timer_that_a_fast_clock_has_switched_off_or_that_is_public() {
+    let hub = Hub::new();
+    let (aya, ken, clock) = family(&hub).await;
+    aya.set_timer(FAMILY, WEEK).await;
+    clock.set_ahead_ms(5 * 60_000);
+    ken.set_timer(FAMILY, 0).await;
+    let id = aya
+        .post(FAMILY, "before the time that his clock shows")
+        .await;
+    let post = aya.find(FAMILY, id).await;
+    assert_eq!((post.expires_at, post.has_missed_timer), (None, false));
+
+    let written = aya.client.write_entries(name("lobby"), vec![a_day()]).await;
+    written.expect("written");
+    settle().await;
+    let id = aya.post("lobby", "hi").await;
+    assert!(!aya.find("lobby", id).await.has_missed_timer);
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_change_is_told_until_it_was_seen_and_stops_a_post_that_was_written_before() {
     let hub = Hub::new();
     let (aya, ken, _) = family(&hub).await;

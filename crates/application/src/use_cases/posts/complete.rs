@@ -81,6 +81,7 @@ impl Local {
         stored.add_roles(source, &mut posts).await?;
         stored.add_parents(source, &mut posts).await?;
         Box::pin(stored.mark_doubtful(topic, &mut posts)).await?;
+        stored.mark_missed_timers(topic, &mut posts).await?;
         let mut files: BTreeMap<TopicId, Vec<&mut FileView>> = BTreeMap::new();
         for post in &mut posts {
             let of_topic = files

@@ -129,6 +129,12 @@ impl Stored {
         Ok(None)
     }
 
+    /// Whether a text is the warning that an owner's node posts in a topic that it has recreated.
+    pub(crate) fn is_move_warning(text: &str) -> bool {
+        let Words { en, ja } = notice_text();
+        [&*en, &*ja].contains(&text)
+    }
+
     /// Marks the posts that a thief may have written or edited in the name of an owner who has recreated the topic.
     ///
     /// The thief has the owner's account key, so his posts carry her name. A quote of such a post loses the quoted
@@ -157,13 +163,12 @@ impl Stored {
                 .map(|post| post.event.id())
                 .chain(quoted.map(|quote| quote.id));
             let own = self.store.written_here(old, ids.collect()).await?;
-            let Words { en, ja } = notice_text();
             // A post is doubtful if its author wrote a notice, and it arrived, is dated or was edited after the theft
             // was reported. Only an edit counts against a post of this device, or against the post that accompanies the
             // notice.
             let is_doubtful = |post: &PostView| {
                 let is_harmless =
-                    own.contains(&post.event.id()) || [&*en, &*ja].contains(&post.event.content());
+                    own.contains(&post.event.id()) || Self::is_move_warning(post.event.content());
                 let came_at = (!is_harmless).then(|| post.received_at.max(post.event.order().at()));
                 let changed_at = came_at.max(post.edited.as_ref().map(|edit| edit.at));
                 let mut theirs = notices

@@ -2,6 +2,8 @@
 //!
 //! The timer is an entry in the topic's key-value store.
 
+mod missed;
+
 use kukuri_domain::{
     EntryKey, SignedEvent, TopicId,
     timer::{TIMER_KEY, Timer},
@@ -61,12 +63,17 @@ impl Stored {
                 duration_ms: timer_of(&write).map_or(0, Timer::ms),
                 by: self.get_author(write.author()).await?,
                 revision: write.id(),
+                missed_posts: Vec::new(),
             });
             // A thief writes in the user's name too. So only a change that this device made needs no notice.
             let id = write.id();
             let is_new = notices.seen_change != Some(id)
                 && self.store.written_here(view.id, vec![id]).await?.is_empty();
-            view.timer_change = is_new.then(|| timer.clone());
+            if is_new {
+                let mut change = timer.clone();
+                change.missed_posts = self.list_missed_posts(view.id).await?;
+                view.timer_change = Some(change);
+            }
             view.timer = (timer.duration_ms > 0).then_some(timer);
         }
         Ok(())
