@@ -61,7 +61,7 @@ async fn a_post_reads_nothing_before_its_commit_and_is_acknowledged_only_after_i
     posting.await;
     pause().await;
     let reads = store.take_reads();
-    assert!(reads.len() <= 7, "to complete its view: {reads:?}");
+    assert!(reads.len() <= 2, "only whether it is a talk: {reads:?}");
 }
 
 #[tokio::test(start_paused = true)]

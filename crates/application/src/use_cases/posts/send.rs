@@ -153,6 +153,10 @@ impl Running {
         }
         let files = post.files.iter_mut().collect();
         stored.add_availability(Some(self), id, files).await?;
+        // A private topic has no roles, so only a reply needs the four reads of its source.
+        if topic.group().is_some() && post.reply.is_none() {
+            return Ok(());
+        }
         let source = stored.load_source(id, &topic.name(), Scope::Plain).await?;
         stored.add_roles(&source, &mut [&mut *post]).await?;
         stored.add_parents(&source, &mut [post]).await
