@@ -75,7 +75,7 @@ pub(crate) fn page(
     }
     let mut posts: HashMap<(TopicId, EventId), StoredPost> = HashMap::new();
     for (topic, ids) in ids {
-        let view = View { topic, reader, now };
+        let view = View::new(topic, reader, now);
         let held = view.of_ids(conn, &ids)?.into_iter();
         posts.extend(held.map(|post| ((topic, post.event.id()), post)));
     }

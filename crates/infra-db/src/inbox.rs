@@ -273,7 +273,7 @@ fn loaded(
     }
     let mut posts = Posts::new();
     for (topic, ids) in ids {
-        let view = View { topic, reader, now };
+        let view = View::new(topic, reader, now);
         let of_topic = view.of_ids(conn, &ids)?.into_iter();
         posts.extend(of_topic.map(|post| ((topic, post.event.id()), post)));
     }

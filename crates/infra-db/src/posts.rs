@@ -57,9 +57,9 @@ macro_rules! is_asked_for {
     };
 }
 
-/// A page of everybody's posts on one side of a position.
+/// A page of everybody's posts on one side of a position. It includes muted authors if `$shows_muted` is true.
 macro_rules! posts {
-    ($side:literal, $order:literal) => {
+    ($side:literal, $order:literal, $shows_muted:literal) => {
         concat!(
             "
         SELECT e.*, o.sent_to, o.held_by, d.at AS deleted_at
@@ -74,7 +74,9 @@ macro_rules! posts {
             AND (t.created_at, t.ms, t.id) ",
             $side,
             " (?3, ?4, ?5)
-            AND e.author NOT IN (SELECT author FROM muted)
+            AND (",
+            $shows_muted,
+            " OR e.author NOT IN (SELECT author FROM muted))
             AND (d.at IS NULL OR d.at > ?6
                 OR EXISTS (SELECT 1 FROM answers a WHERE a.topic = t.topic AND a.root = t.id))
             AND ",
@@ -88,9 +90,9 @@ macro_rules! posts {
     };
 }
 
-pub(crate) const POSTS: &str = posts!("<", "t.created_at DESC, t.ms DESC, t.id DESC");
+pub(crate) const POSTS: &str = posts!("<", "t.created_at DESC, t.ms DESC, t.id DESC", "FALSE");
 
-pub(crate) const POSTS_FROM: &str = posts!(">=", "t.created_at, t.ms, t.id");
+pub(crate) const POSTS_FROM: &str = posts!(">=", "t.created_at, t.ms, t.id", "?9");
 
 pub(crate) const POSTS_OF_AUTHOR: &str = concat!(
     "
@@ -183,7 +185,7 @@ pub(crate) const ANSWERS: &str = "
                     AND t.created_at = a.created_at AND t.ms = a.ms AND t.id = a.id
                 WHERE a.topic = ?1 AND a.root = unhex(wanted.value)
                     AND (t.until IS NULL OR t.until > ?4)
-                    AND e.author NOT IN (SELECT author FROM muted)
+                    AND (?5 OR e.author NOT IN (SELECT author FROM muted))
                     AND NOT EXISTS (SELECT 1 FROM deletions d
                         WHERE d.topic = ?1 AND d.target = a.id AND d.author = e.author)
                 LIMIT ?3)) AS count,
@@ -192,7 +194,7 @@ pub(crate) const ANSWERS: &str = "
                     AND t.created_at = a.created_at AND t.ms = a.ms AND t.id = a.id
                 WHERE a.topic = ?1 AND a.root = unhex(wanted.value)
                     AND (t.until IS NULL OR t.until > ?4)
-                    AND e.author NOT IN (SELECT author FROM muted)
+                    AND (?5 OR e.author NOT IN (SELECT author FROM muted))
                     AND NOT EXISTS (SELECT 1 FROM deletions d
                         WHERE d.topic = ?1 AND d.target = a.id AND d.author = e.author)
                 ORDER BY a.created_at DESC, a.ms DESC, a.id DESC LIMIT 1) AS last
@@ -204,7 +206,7 @@ pub(crate) const REACTIONS: &str = "
     SELECT r.content, r.author, r.id
     FROM reactions r
     WHERE r.topic = ?1 AND r.target = ?2
-        AND r.author NOT IN (SELECT author FROM muted)
+        AND (?5 OR r.author NOT IN (SELECT author FROM muted))
         AND NOT EXISTS (SELECT 1 FROM deletions d
             WHERE d.topic = r.topic AND d.target = r.id AND d.author = r.author)
         AND NOT EXISTS (SELECT 1 FROM topic_events t
@@ -251,9 +253,20 @@ pub(crate) struct View {
     pub(crate) topic: TopicId,
     pub(crate) reader: AuthorId,
     pub(crate) now: i64,
+    /// Whether to read as if nobody were muted. Only [`page_from`](Self::page_from) supports it.
+    pub(crate) shows_muted: bool,
 }
 
 impl View {
+    pub(crate) fn new(topic: TopicId, reader: AuthorId, now: i64) -> Self {
+        Self {
+            topic,
+            reader,
+            now,
+            shows_muted: false,
+        }
+    }
+
     /// See `Timeline::posts`.
     pub(crate) fn page(self, conn: &Connection, page: &Page) -> rusqlite::Result<Vec<StoredPost>> {
         let (created_at, ms, id) = position_of(page.before.unwrap_or(END));
@@ -299,7 +312,8 @@ impl View {
             id,
             deleted_after,
             is_post_max,
-            self.now
+            self.now,
+            self.shows_muted
         ];
         self.with_surroundings(conn, sql::rows(conn, POSTS_FROM, values, post)?)
     }
@@ -410,7 +424,13 @@ impl View {
             };
             Ok((EventId(hex_id(row, 0)?), answers))
         };
-        let values = params![self.topic.0, ids_column(ids), REPLIES_COUNTED_MAX, self.now];
+        let values = params![
+            self.topic.0,
+            ids_column(ids),
+            REPLIES_COUNTED_MAX,
+            self.now,
+            self.shows_muted
+        ];
         let answers = sql::rows(conn, ANSWERS, values, read)?;
         Ok(answers.into_iter().collect())
     }
@@ -424,7 +444,13 @@ impl View {
         let reacted = sql::rows(conn, REACTED, values, |row| hex_id(row, 0))?;
         let mut reactions = HashMap::new();
         for target in reacted {
-            let values = params![self.topic.0, target, REACTIONS_COUNTED_MAX, self.now];
+            let values = params![
+                self.topic.0,
+                target,
+                REACTIONS_COUNTED_MAX,
+                self.now,
+                self.shows_muted
+            ];
             let found = sql::rows(conn, REACTIONS, values, reaction)?;
             reactions.insert(EventId(target), counted(found, self.reader));
         }

@@ -49,7 +49,7 @@ pub(crate) fn add(view: View, conn: &Connection, posts: &mut [StoredPost]) -> ru
             },
         };
         let author = found.as_ref().map(|post| post.event.author());
-        let is_muted = match author {
+        let is_muted = match author.filter(|_| !view.shows_muted) {
             Some(author) => sql::first(conn, IS_MUTED, [author.0], author_id)?.is_some(),
             None => false,
         };

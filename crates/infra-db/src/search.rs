@@ -371,7 +371,7 @@ fn load(
     }
     let mut stored: HashMap<(TopicId, EventId), StoredPost> = HashMap::new();
     for (topic, ids) in ids {
-        let view = View { topic, reader, now };
+        let view = View::new(topic, reader, now);
         let posts = view.of_ids(conn, &ids)?.into_iter();
         stored.extend(posts.map(|post| ((topic, post.event.id()), post)));
     }

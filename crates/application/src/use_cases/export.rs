@@ -34,7 +34,9 @@ use crate::{
         lookup::topics::by_id,
         scope::{Scope, Source},
     },
-    views::{ExportView, OperationKind, OperationResult, OperationView, Step, TopicView},
+    views::{
+        ExportView, FirstLine, OperationKind, OperationResult, OperationView, Step, TopicView,
+    },
 };
 
 const MESSAGES_FILE: &str = "messages.jsonl";
@@ -46,6 +48,8 @@ struct Topic {
     source: Source,
     /// The counts of each topic of the store that holds its messages.
     summaries: Vec<TopicSummary>,
+    /// The messages of a direct message that has not opened yet, oldest first. They have no posts.
+    first_lines: Vec<FirstLine>,
 }
 
 impl Topic {
@@ -59,7 +63,16 @@ impl Topic {
         stored.describe_topics(&mut view).await?;
         let [view] = view;
         let summaries = history::summarise(stored, &source).await?;
+        let mut first_lines = Vec::new();
+        if let Some(talk) = &view.talk {
+            first_lines = stored
+                .list_muted_first_messages(talk.with.pubkey, view.id)
+                .await?;
+            first_lines.extend(talk.lines.iter().cloned());
+            first_lines.sort_by_key(|line| line.at);
+        }
         Ok(Self {
+            first_lines,
             view,
             source,
             summaries,
@@ -209,7 +222,7 @@ impl Export {
                 let month = self.locale.month_of(message.at);
                 for file in &mut message.files {
                     attachments
-                        .save(topic.view.id, file, &month, &mut counts)
+                        .save(&topic.source, file, &month, &mut counts)
                         .await?;
                 }
                 lines.extend(json_line(&message)?);

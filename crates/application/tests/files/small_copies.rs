@@ -131,6 +131,23 @@ async fn a_copy_passes_the_mailbox_and_shows_until_the_file_is_here() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn an_export_has_the_copy_of_a_muted_persons_picture() {
+    let world = World::default();
+    let [(ann, _), (ben, _)] = family(&world).await;
+    let (post, copy) = post_picture(&ann, &ben, 1).await;
+    let shown = load(&ben, home(), copy).await.expect("a picture");
+    ben.client.mute(ann.client.author()).await.expect("muted");
+    assert_eq!(named(&ben, home(), &post).await, [None]);
+
+    let export = ben.profile.exports.run(&ben.client, Some(home().into()));
+    let export = export.await.expect("exported");
+    let lines = export.lines("messages.jsonl");
+    let preview = lines[0]["files"][0]["preview"].as_str().expect("a path");
+    assert_eq!(export.files[preview], shown);
+    assert_eq!(export.view.missing_files, 1);
+}
+
+#[tokio::test(start_paused = true)]
 async fn only_a_topic_with_a_mailbox_gets_copies_also_of_forwarded_pictures() {
     let world = World::default();
     let [(ann, _), (ben, _)] = family(&world).await;

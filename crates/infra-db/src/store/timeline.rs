@@ -80,6 +80,21 @@ impl Timeline for Database {
             .await
     }
 
+    async fn posts_with_muted_from(
+        &self,
+        topic: TopicId,
+        from: EventOrder,
+        limit: u32,
+        reader: AuthorId,
+    ) -> Result<Vec<StoredPost>, StoreError> {
+        let view = View {
+            shows_muted: true,
+            ..self.view(topic, reader)
+        };
+        self.read(move |conn| view.page_from(conn, from, limit))
+            .await
+    }
+
     async fn arrivals(
         &self,
         topic: TopicId,
@@ -304,10 +319,6 @@ fn summary(conn: &Connection, view: View) -> rusqlite::Result<TopicSummary> {
 
 impl Database {
     fn view(&self, topic: TopicId, reader: AuthorId) -> View {
-        View {
-            topic,
-            reader,
-            now: self.now(),
-        }
+        View::new(topic, reader, self.now())
     }
 }

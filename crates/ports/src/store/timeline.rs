@@ -44,6 +44,19 @@ pub trait Timeline: Send + Sync {
         reader: AuthorId,
     ) -> Result<Vec<StoredPost>, StoreError>;
 
+    /// Like [`posts_from`](Self::posts_from), but as if nobody were muted: it includes the posts and reactions of
+    /// muted authors, and their posts in quotes.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn posts_with_muted_from(
+        &self,
+        topic: TopicId,
+        from: EventOrder,
+        limit: u32,
+        reader: AuthorId,
+    ) -> Result<Vec<StoredPost>, StoreError>;
+
     /// Up to `limit` posts whose [arrival numbers](next_arrival) are greater than `after`, in that order, muted and
     /// deleted ones included. Posts that arrive together are numbered oldest first. One that leaves the topic and
     /// comes back gets a new number.

@@ -8,7 +8,7 @@ use crate::{
     catalogue::Language,
     client::FileForm,
     ports::{EventLog as _, Origin},
-    testing::{contract, export::Exported, files::FakePictures, vault::FakeIdentity},
+    testing::{export::Exported, files::FakePictures, vault::FakeIdentity},
 };
 
 /// A word that no export may have.
@@ -27,12 +27,16 @@ impl Device {
     }
 
     async fn post_file(&self, file: &str, bytes: &[u8]) -> PostView {
+        self.post_file_in("lobby", file, bytes).await
+    }
+
+    async fn post_file_in(&self, topic: &str, file: &str, bytes: &[u8]) -> PostView {
         sleep(Duration::from_secs(1)).await;
         let path = format!("/home/{file}");
         self.profile.files().add_user_file(&path, bytes.to_vec());
         let posted = self
             .client
-            .publish(name("lobby"), "", None, vec![FileForm::new(&path)]);
+            .publish(name(topic), "", None, vec![FileForm::new(&path)]);
         posted.await.expect("posted")
     }
 
@@ -121,6 +125,32 @@ async fn a_conversation_is_the_same_with_and_without_a_node() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn muting_somebody_changes_nothing_in_an_export() {
+    let hub = Hub::new();
+    let [aya, ken, _] = three(&hub).await;
+    aya.found_family(&[&ken]).await;
+    let family = name(FAMILY);
+    let hers = aya.post(FAMILY, "stop it").await;
+    let his = ken.post_file_in(FAMILY, "threat.txt", b"or else").await;
+    let his = his.event.id();
+    settle().await;
+    let client = &aya.client;
+    ken.client.react(&family, hers, "ha").await.expect("sent");
+    ken.client.reply(&family, hers, "no").await.expect("sent");
+    client.reply(&family, his, "why?").await.expect("sent");
+    client.quote(&family, his, "see", None).await.expect("sent");
+    client.set_pin(&family, his, true).await.expect("pinned");
+    settle().await;
+    let before = aya.export(FAMILY).await;
+    assert_eq!((before.view.messages, before.view.files), (5, 1));
+
+    client.mute(ken.client.author()).await.expect("muted");
+    let after = aya.export(FAMILY).await;
+    assert_eq!(after.text("messages.jsonl"), before.text("messages.jsonl"));
+    assert_eq!(after.view, before.view);
+}
+
+#[tokio::test(start_paused = true)]
 async fn batches_lose_nothing_and_months_follow_the_local_time() {
     /// Midnight before 1 November 2026 in Japan.
     const MIDNIGHT: u64 = 1_793_458_800_000;
@@ -176,11 +206,10 @@ async fn nothing_that_is_left_out_shows_in_a_reply_or_a_quote() {
     let draft = |text: &str| Draft::post(&lobby, text, client.now());
     let deleted = aya.post("lobby", MARK).await;
     let file = aya.post_file("xyzzy.txt", MARK.as_bytes()).await.event.id();
-    let muted = aya.receive_draft(2, draft(MARK)).await;
     let invite = aya
         .receive_draft(1, draft(&format!("{MARK} {ticket}")))
         .await;
-    for id in [deleted, file, muted, invite] {
+    for id in [deleted, file, invite] {
         client.reply(&lobby, id, "a reply").await.expect("sent");
         client
             .quote(&lobby, id, "a quote", None)
@@ -201,10 +230,6 @@ async fn nothing_that_is_left_out_shows_in_a_reply_or_a_quote() {
     for id in [deleted, file] {
         client.delete(&lobby, id).await.expect("deleted");
     }
-    client
-        .mute(contract::event(2, "", client.now()).author())
-        .await
-        .expect("muted");
     aya.put_value(".kukuri/later", MARK).await;
     aya.put_value("key", &format!("nsec1{}", MARK.repeat(12)))
         .await;
@@ -215,7 +240,7 @@ async fn nothing_that_is_left_out_shows_in_a_reply_or_a_quote() {
     let text = export.all_text();
     assert!(!text.contains(MARK) && !text.contains("kukuri1"), "{text}");
     let missing = json!({ "state": "missing" }).to_string();
-    assert_eq!(text.matches(&missing).count(), 13);
+    assert_eq!(text.matches(&missing).count(), 10);
     let view = export.view;
     assert_eq!(
         (
@@ -224,7 +249,7 @@ async fn nothing_that_is_left_out_shows_in_a_reply_or_a_quote() {
             view.expiring_messages,
             view.secrets
         ),
-        (15, 1, 1, 3)
+        (12, 1, 1, 3)
     );
 }
 

@@ -6,9 +6,10 @@
 use std::collections::HashMap;
 
 use kukuri_domain::{
-    FileId, TopicId,
+    EventId, FileId,
     file::{MediaKind, MediaType, safe_name},
     limits::PICTURE_BYTES_MAX,
+    mailbox::SmallCopy,
 };
 
 use super::{
@@ -18,7 +19,7 @@ use super::{
 use crate::{
     Failure,
     ports::{FileError, PreviewSize},
-    use_cases::{context::Local, files::Library},
+    use_cases::{context::Local, files::Library, scope::Source},
     views::{ExportView, FileState, FileView},
 };
 
@@ -56,7 +57,7 @@ impl<'a> Attachments<'a> {
     /// Saves what this device has of a file, and records where.
     pub(super) async fn save(
         &mut self,
-        topic: TopicId,
+        source: &Source,
         file: &mut File,
         month: &str,
         counts: &mut ExportView,
@@ -83,9 +84,7 @@ impl<'a> Attachments<'a> {
                 }
             }
         } else if let Some(event) = file.view.small_copy {
-            // Without its small copy, the file is still named and counted as missing.
-            let small_copy = self.local.show_small_copy(topic, event).await.ok();
-            preview = small_copy.and_then(|it| it.decode());
+            preview = self.preview_small_copy(source, event).await?;
         }
         if let Some(bytes) = preview {
             let path = format!("previews/{stem}.{}", MediaType::sniff(&bytes).ending);
@@ -100,6 +99,24 @@ impl<'a> Attachments<'a> {
             self.saved.insert(id, file.saved.clone());
         }
         Ok(())
+    }
+
+    /// Encodes the small copy of a missing picture anew. Returns `None` if it is gone or does not decode.
+    async fn preview_small_copy(
+        &self,
+        source: &Source,
+        id: EventId,
+    ) -> Result<Option<Vec<u8>>, Failure> {
+        let stored = self.local.stored();
+        for topic in source.all_shown() {
+            let found = stored.store.get(topic, vec![id]).await?.pop();
+            if let Some(jpeg) = found.and_then(|it| SmallCopy::read(&it.event)?.jpeg()) {
+                let pictures = &stored.library()?.pictures;
+                let picture = pictures.preview(jpeg.into(), PreviewSize::Small).await;
+                return Ok(picture.ok().map(|it| it.bytes.to_vec()));
+            }
+        }
+        Ok(None)
     }
 }
 

@@ -33,7 +33,6 @@ pub(super) struct History<'a> {
     progress: &'a Progress,
     /// The remaining lines of a talk whose posts have not arrived, oldest first.
     first_lines: &'a [FirstLine],
-    muted: Vec<AuthorId>,
     /// Where the next batch begins.
     from: EventOrder,
     pub(super) is_finished: bool,
@@ -46,14 +45,12 @@ impl<'a> History<'a> {
         names: &'a Names,
         progress: &'a Progress,
     ) -> Self {
-        let first_lines = topic.view.talk.as_ref().map(|talk| talk.lines.as_slice());
         Self {
             stored,
             source: &topic.source,
             names,
             progress,
-            first_lines: first_lines.unwrap_or_default(),
-            muted: Vec::new(),
+            first_lines: &topic.first_lines,
             from: EventOrder::before(UnixMs(0)),
             is_finished: false,
         }
@@ -65,7 +62,6 @@ impl<'a> History<'a> {
         counts: &mut ExportView,
     ) -> Result<Vec<Message>, Failure> {
         let stored = self.stored;
-        self.muted = stored.store.muted().await?;
         let mut posts = self.read_batch().await?;
         let read = posts.len();
         posts.retain(|post| self.is_shown(post));
@@ -87,7 +83,9 @@ impl<'a> History<'a> {
                 stored
                     .add_availability(None, topic, post.files.iter_mut().collect())
                     .await?;
-                stored.add_small_copies(topic, &mut post).await?;
+                stored
+                    .add_small_copies_even_if_muted(topic, &mut post)
+                    .await?;
             }
             messages.push(self.build_message(&post, &parents));
         }
@@ -102,7 +100,7 @@ impl<'a> History<'a> {
             let more = self
                 .stored
                 .store
-                .posts_from(topic, self.from, BATCH_POSTS + 1, me)
+                .posts_with_muted_from(topic, self.from, BATCH_POSTS + 1, me)
                 .await?;
             posts.extend(self.source.views_of(topic, more));
         }
@@ -152,7 +150,7 @@ impl<'a> History<'a> {
                 .shown_circle()
                 .is_some_and(|circle| hider(circle, post).is_some())
         };
-        post.deleted_at.is_none() && !is_hidden && !self.muted.contains(&post.author.pubkey)
+        post.deleted_at.is_none() && !is_hidden
     }
 
     fn is_outsider(&self, author: AuthorId) -> bool {

@@ -67,6 +67,20 @@ impl Stored {
         topic: TopicId,
         post: &mut PostView,
     ) -> Result<(), Failure> {
+        if post.files.iter().any(is_missing_picture)
+            && !self.store.muted().await?.contains(&post.event.author())
+        {
+            self.add_small_copies_even_if_muted(topic, post).await?;
+        }
+        Ok(())
+    }
+
+    /// Like [`add_small_copies`](Self::add_small_copies), but also for the post of a muted author.
+    pub(crate) async fn add_small_copies_even_if_muted(
+        &self,
+        topic: TopicId,
+        post: &mut PostView,
+    ) -> Result<(), Failure> {
         // Check whether the post is deleted. An older version deletes only the post, and not its small copies.
         if post.deleted_at.is_some() || !post.files.iter().any(is_missing_picture) {
             return Ok(());
@@ -77,9 +91,7 @@ impl Stored {
         let Some(library) = self.library.as_ref().filter(|_| !copies.is_empty()) else {
             return Ok(());
         };
-        if self.store.muted().await?.contains(&post.event.author())
-            || !library.private_topics().await?.contains(&topic)
-        {
+        if !library.private_topics().await?.contains(&topic) {
             return Ok(());
         }
         let ids = copies.iter().map(SmallCopy::id).collect();

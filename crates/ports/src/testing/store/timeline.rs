@@ -38,12 +38,24 @@ impl Timeline for MemoryStore {
         limit: u32,
         reader: AuthorId,
     ) -> Result<Vec<StoredPost>, StoreError> {
-        self.read_all(|state| {
-            let all = state.page(topic, Page::newest(u32::MAX), reader);
-            let oldest_first = all.into_iter().rev();
-            let later = oldest_first.filter(|post| post.event.order() >= from);
-            later.take(limit as usize).collect::<Vec<_>>()
-        })
+        self.read_all(|state| state.page_from(topic, from, limit, reader))
+    }
+
+    async fn posts_with_muted_from(
+        &self,
+        topic: TopicId,
+        from: EventOrder,
+        limit: u32,
+        reader: AuthorId,
+    ) -> Result<Vec<StoredPost>, StoreError> {
+        let mut state = self.state();
+        if state.is_closed {
+            return Err(StoreError::Closed);
+        }
+        let muted = std::mem::take(&mut state.muted);
+        let posts = state.page_from(topic, from, limit, reader);
+        state.muted = muted;
+        Ok(posts)
     }
 
     async fn arrivals(
@@ -429,6 +441,19 @@ impl State {
         let asked = self.shown(topic).filter(is_asked_for);
         let asked = asked.take(page.limit as usize);
         asked.map(|row| self.seen(t, row, reader)).collect()
+    }
+
+    fn page_from(
+        &self,
+        topic: TopicId,
+        from: EventOrder,
+        limit: u32,
+        reader: AuthorId,
+    ) -> Vec<StoredPost> {
+        let all = self.page(topic, Page::newest(u32::MAX), reader);
+        let oldest_first = all.into_iter().rev();
+        let later = oldest_first.filter(|post| post.event.order() >= from);
+        later.take(limit as usize).collect()
     }
 
     pub(super) fn thread(

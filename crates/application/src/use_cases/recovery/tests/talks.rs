@@ -187,6 +187,27 @@ async fn a_talk_that_is_begun_again_shows_the_earlier_one_and_what_was_not_deliv
 }
 
 #[tokio::test(start_paused = true)]
+async fn an_export_has_an_earlier_talk_in_which_only_a_muted_person_wrote() {
+    let mika = Device::first().await;
+    let ken = mika.neighbour().await;
+    mika.invite(&ken, "family").await;
+    let his = ken.talk_with(&mika).await;
+    let old = mika.talk_with(&ken).await;
+    ken.post(his.name.as_str(), "or else").await;
+    sleep(OUTAGE).await;
+    mika.client.leave(&old.name).await.expect("left");
+    sleep(OUTAGE).await;
+    let new = mika.talk_with(&ken).await;
+    assert_ne!(new.id, old.id);
+    mika.client.mute(ken.client.author()).await.expect("muted");
+
+    let exports = &mika.profile.exports;
+    let export = exports.run(&mika.client, Some(new.name.into())).await;
+    let texts = export.expect("exported").texts("messages.jsonl");
+    assert_eq!(texts, ["or else"]);
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_stolen_talk_is_begun_anew_once_the_thief_is_shut_out_of_the_shared_topic() {
     let laptop = Device::first().await;
     let ken = laptop.neighbour().await;

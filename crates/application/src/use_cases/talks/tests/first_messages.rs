@@ -85,6 +85,23 @@ async fn accept_request(person: &Person) {
 }
 
 #[tokio::test(start_paused = true)]
+async fn an_export_has_the_first_messages_of_a_muted_person() {
+    let hub = Hub::new();
+    let (ann, bob, _cleo) = three(&hub).await;
+    let anns = ann.client.author();
+    let (_ann, bob) = asked(&hub, ann, bob).await;
+    accept_request(&bob).await;
+    bob.write("@ann", "three").await;
+    bob.client.mute(anns).await.expect("muted");
+    assert_eq!(bob.messages("@ann").await, ["Bob: three"]);
+
+    let exports = &bob.profile.exports;
+    let export = exports.run(&bob.client, Some(name("@ann").into())).await;
+    let texts = export.expect("exported").texts("messages.jsonl");
+    assert_eq!(texts, ["one", "two", "three"]);
+}
+
+#[tokio::test(start_paused = true)]
 async fn two_who_never_meet_converse_and_later_have_each_message_once() {
     let hub = Hub::new();
     let (ann, bob, _cleo) = three(&hub).await;

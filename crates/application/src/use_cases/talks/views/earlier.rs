@@ -33,7 +33,10 @@ impl Stored {
             let is_shown = other.topic == talk.topic || talk.moved_from == Some(other.topic);
             if !is_shown && self.book.joined_topic(other.topic).await?.is_none() {
                 let summary = self.store.summary(other.topic, me).await?;
-                left.extend(summary.last_post_at.map(|at| (at, summary.posts, other)));
+                // A talk also counts if only a muted person wrote in it, because an export includes their posts.
+                if summary.posts > 0 {
+                    left.push((summary.last_post_at, summary.posts, other));
+                }
             }
         }
         if left.is_empty()
@@ -58,17 +61,16 @@ impl Stored {
     async fn is_copied(&self, talk: &Talk, shown: &[TopicId]) -> Result<bool, Failure> {
         let store = self.store.as_ref();
         let me = self.profile.author;
-        let by = |author, limit| Page {
-            author: Some(author),
-            ..Page::newest(limit)
-        };
-        let theirs = store.posts(talk.topic, by(talk.person, 1), me).await?;
-        if !theirs.is_empty() {
+        // Unlike a page of posts, this query also finds a muted person.
+        let other_writers = store.authors_within(talk.topic, talk.person..=talk.person, 1);
+        if !other_writers.await?.is_empty() {
             return Ok(false);
         }
-        let own = store
-            .posts(talk.topic, by(me, NEWEST_POSTS_MAX), me)
-            .await?;
+        let page = Page {
+            author: Some(me),
+            ..Page::newest(NEWEST_POSTS_MAX)
+        };
+        let own = store.posts(talk.topic, page, me).await?;
         let Some(newest) = own.iter().find(|post| post.deleted_at.is_none()) else {
             return Ok(false);
         };

@@ -87,15 +87,39 @@ impl Stored {
             {
                 continue;
             }
-            for (message, post) in entry.messages_with_posts(self.store.as_ref(), me).await? {
-                if post.is_none() {
-                    let is_new = entry.by != me && message.at > entry.seen_up_to;
-                    let view = self.build_message_view(entry.by, message).await?;
-                    messages.push(FirstLine { is_new, ..view });
-                }
-            }
+            messages.extend(self.list_messages_without_posts(entry).await?);
         }
         messages.sort_by_key(|message| message.at);
+        Ok(messages)
+    }
+
+    /// The first messages that the view of a talk leaves out because the user has muted `person`.
+    pub(crate) async fn list_muted_first_messages(
+        &self,
+        person: AuthorId,
+        talk: TopicId,
+    ) -> Result<Vec<FirstLine>, Failure> {
+        let received = first_messages::list_received(self.store.as_ref()).await?;
+        let is_muted = self.store.muted().await?.contains(&person);
+        match first_messages::find(&received, person, talk) {
+            Some(entry) if is_muted => self.list_messages_without_posts(entry).await,
+            _ => Ok(Vec::new()),
+        }
+    }
+
+    async fn list_messages_without_posts(
+        &self,
+        entry: &ReceivedMessages,
+    ) -> Result<Vec<FirstLine>, Failure> {
+        let me = self.profile.author;
+        let mut messages = Vec::new();
+        for (message, post) in entry.messages_with_posts(self.store.as_ref(), me).await? {
+            if post.is_none() {
+                let is_new = entry.by != me && message.at > entry.seen_up_to;
+                let view = self.build_message_view(entry.by, message).await?;
+                messages.push(FirstLine { is_new, ..view });
+            }
+        }
         Ok(messages)
     }
 

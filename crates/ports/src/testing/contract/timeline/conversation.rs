@@ -7,7 +7,7 @@
 use std::{future::Future, ops::Deref};
 
 use kukuri_domain::{
-    AuthorId, EventId, TopicId, UnixMs, VerifiedEvent,
+    AuthorId, EventId, EventOrder, TopicId, UnixMs, VerifiedEvent,
     event::{Profile, is_post},
     search::SearchQuery,
 };
@@ -412,7 +412,15 @@ async fn what_was_taken_back_goes_after_a_day(store: &impl EventStore) {
 async fn muted_authors_are_not_counted(store: &impl EventStore) {
     let said = Conversation::new();
     put(store, TOPIC, &said.events(), Origin::Peer).await;
+    let start = EventOrder::before(UnixMs(0));
+    let all = store.posts_from(TOPIC, start, 99, author(1)).await;
+    let all = all.expect("posts");
     store.mute(author(2)).await.expect("mute");
+    let without_muted = store.posts_from(TOPIC, start, 99, author(1)).await;
+    assert!(without_muted.expect("posts").len() < all.len());
+    let with_muted = store.posts_with_muted_from(TOPIC, start, 99, author(1));
+    assert_eq!(with_muted.await.expect("posts"), all);
+
     let timeline = store
         .posts(TOPIC, roots(9), author(1))
         .await

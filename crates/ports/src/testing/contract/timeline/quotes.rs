@@ -116,5 +116,8 @@ pub(super) async fn check(store: &impl EventStore) {
     store.mute(author(3)).await.expect("muted");
     let muted = seen(store, &brought).await.quote.expect("a quote");
     assert_eq!((muted.post, muted.is_muted), (None, true));
+    let with_muted = store.posts_with_muted_from(TOPIC, brought.order(), 1, author(READER));
+    let quote = with_muted.await.expect("posts").remove(0).quote;
+    assert!(quote.expect("a quote").post.is_some());
     assert_eq!(inbox().await, quotes[1..]);
 }
