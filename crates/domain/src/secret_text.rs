@@ -53,6 +53,27 @@ impl SecretKind {
         Some(secret.kind)
     }
 
+    /// Returns the text with `marker` in place of each secret that [`in_text`](Self::in_text) would
+    /// find. A damaged secret has no checksum that shows its end, so it takes the rest of the text with it.
+    pub fn redact(text: &str, marker: &str) -> String {
+        let letters = Letters::of(text);
+        let is_letter = |(_, c): &(usize, char)| ascii_alphanumeric(*c).is_some();
+        let spans = text.char_indices().filter(is_letter);
+        let spans = Vec::from_iter(spans.map(|(at, c)| at..at + c.len_utf8()));
+        let mut redacted = String::new();
+        let mut kept_from = 0;
+        for secret in letters.candidates().filter(Candidate::is_secret) {
+            redacted += &text[kept_from..spans[secret.at].start.max(kept_from)];
+            redacted += marker;
+            let Some(bytes) = secret.decode() else {
+                return redacted;
+            };
+            let data_len = BASE32_NOPAD.encode_len(bytes.len() + CHECK_BYTES);
+            kept_from = spans[secret.at + secret.kind.prefix().len() + data_len - 1].end;
+        }
+        redacted + &text[kept_from..]
+    }
+
     fn prefix(self) -> &'static str {
         match self {
             Self::Ticket => TICKET_PREFIX,
@@ -183,6 +204,7 @@ impl Letters {
             let end = start + self.letters[start..].iter().take_while(is_base32).count();
             Some(Candidate {
                 kind,
+                at,
                 is_prefix_unbroken: !self.after_gap[at + 1..start].contains(&true),
                 data: &self.letters[start..end],
                 after_gap: &self.after_gap[start..end],
@@ -194,6 +216,8 @@ impl Letters {
 /// A prefix and the base32 after it, which may run on into the words that follow the secret.
 struct Candidate<'a> {
     kind: SecretKind,
+    /// The index of the prefix among the letters.
+    at: usize,
     is_prefix_unbroken: bool,
     data: &'a [u8],
     after_gap: &'a [bool],
@@ -349,6 +373,21 @@ mod tests {
         }
     }
 
+    #[test]
+    fn redacting_keeps_the_words_around_a_secret() {
+        let [one, two] = [1, 2].map(|n| secret(SecretKind::Ticket, &[n; 100]));
+        let damaged = format!("{}0{}", &one[..50], &one[51..]);
+        for (text, expected) in [
+            ("kukuri100 is out".to_owned(), "kukuri100 is out"),
+            (format!("招待「{one}」です"), "招待「#」です"),
+            (format!("{one}thanks, or {two}"), "#thanks, or #"),
+            (format!("> {}\nbye", wrapped(&one, 72, "\n> ")), "> #\nbye"),
+            (format!("try {damaged} today"), "try #"),
+        ] {
+            assert_eq!(SecretKind::redact(&text, "#"), expected);
+        }
+    }
+
     proptest! {
         #[test]
         fn parser_finds_a_wrapped_secret_between_any_words(
@@ -362,6 +401,7 @@ mod tests {
             let text = format!("{before}{}{after}", wrapped(&secret(kind, &bytes), width, gap));
             prop_assert_eq!(found(kind, &text), Ok(bytes));
             prop_assert_eq!(SecretKind::in_text(&text), Some(kind));
+            prop_assert_eq!(SecretKind::redact(&text, "#"), format!("{before}#{after}"));
         }
     }
 }
