@@ -17,5 +17,6 @@ export const exportJa: typeof exportEn = {
   incomplete_topics: () => "このデバイスにないため、欠けているメッセージがあるかもしれません。",
   missing_files: (count) => `このデバイスにないため含めなかったファイル: ${count} 件`,
   expiring_messages: (count) => `含めなかった消えるメッセージ: ${count} 件`,
-  secrets: (count) => `招待や鍵が入っているため含めなかったテキストとファイル: ${count} 件`,
+  secrets: (count) =>
+    `招待や鍵が入っていたテキストとファイル（招待や鍵は含めていません）: ${count} 件`,
 };

@@ -893,7 +893,7 @@ export type ExportView = {
   missing_files: number;
   /** Messages that were left out because they have a timer. */
   expiring_messages: number;
-  /** Texts, values and files that were left out because they hold an invite or a key. */
+  /** Messages that lost an invite or a key, and values and files that were left out because they hold one. */
   secrets: number;
   /** Topics in which messages may be missing, because they were recreated, long out of touch, or at their quota. */
   incomplete_topics: number;

@@ -3,8 +3,14 @@
 //! Owns which topics an export has, and the order of its steps. Must never change the profile, ask the network, or
 //! hold more than one batch of messages.
 
+mod article;
 mod attachments;
+mod endings;
+mod gaps;
 mod history;
+mod html;
+mod locale;
+mod members;
 mod message;
 mod output;
 mod pages;
@@ -12,14 +18,15 @@ mod values;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kukuri_domain::{TopicRef, file::safe_name};
+use kukuri_domain::{EventId, TopicRef, file::safe_name, topic::Visibility};
 
 use self::{
     attachments::Attachments,
     history::History,
+    locale::Locale,
     message::Names,
     output::{Output, json_line},
-    pages::{Link, Locale, MonthPages},
+    pages::{Link, TopicPages},
 };
 use crate::{
     Code, Failure,
@@ -27,7 +34,6 @@ use crate::{
         Language,
         problems::{FrontEndProblem, OperationProblem},
     },
-    ports::TopicSummary,
     use_cases::{
         context::{Local, Stored},
         export_disk::INDEX_PAGE,
@@ -46,8 +52,9 @@ const VALUES_FILE: &str = "values.jsonl";
 struct Topic {
     view: TopicView,
     source: Source,
-    /// The counts of each topic of the store that holds its messages.
-    summaries: Vec<TopicSummary>,
+    /// The number of its stored posts, for the progress.
+    posts: u64,
+    pinned: Vec<EventId>,
     /// The messages of a direct message that has not opened yet, oldest first. They have no posts.
     first_lines: Vec<FirstLine>,
 }
@@ -62,7 +69,13 @@ impl Topic {
         let mut view = [stored.build_topic_view(joined).await?];
         stored.describe_topics(&mut view).await?;
         let [view] = view;
-        let summaries = history::summarise(stored, &source).await?;
+        let posts = history::count_posts(stored, &source).await?;
+        let pinned = match (&source.circle, view.visibility) {
+            (Some(circle), _) => circle.page().pinned.clone(),
+            (None, Visibility::Private) => stored.list_pinned_ids(view.id).await?,
+            // Anybody can write the entry of a pin in a public topic, so only a founder's pins count there.
+            (None, Visibility::Public) => Vec::new(),
+        };
         let mut first_lines = Vec::new();
         if let Some(talk) = &view.talk {
             first_lines = stored
@@ -75,7 +88,8 @@ impl Topic {
             first_lines,
             view,
             source,
-            summaries,
+            posts,
+            pinned,
         })
     }
 
@@ -105,19 +119,6 @@ impl Topic {
             .title
             .as_deref()
             .unwrap_or(self.view.name.as_str())
-    }
-
-    /// Whether it warns its reader that messages may be missing.
-    fn is_incomplete(&self) -> bool {
-        let TopicView {
-            replaces, mailbox, ..
-        } = &self.view;
-        replaces.iter().any(|it| it.missing_since.is_some())
-            || mailbox.iter().any(|it| it.gap.is_some())
-            || self
-                .summaries
-                .iter()
-                .any(|it| it.complete_since().is_some())
     }
 }
 
@@ -172,8 +173,7 @@ impl Export {
             Some(topic) => vec![topic],
             None => Topic::load_all(stored).await?,
         };
-        let summaries = topics.iter().flat_map(|topic| &topic.summaries);
-        let posts = summaries.map(|summary| summary.posts).sum();
+        let posts = topics.iter().map(|topic| topic.posts).sum();
         output.progress.set(Step::Exporting, 0, posts);
         let mut total = ExportView::default();
         let mut links = Vec::new();
@@ -195,7 +195,10 @@ impl Export {
         }
         if is_all {
             output
-                .append(INDEX_PAGE, self.locale.index_of_all(&links, &total))
+                .append(
+                    INDEX_PAGE,
+                    pages::render_index_of_all(&self.locale, &links, &total),
+                )
                 .await?;
         }
         total.index = output.publish().await?;
@@ -209,40 +212,39 @@ impl Export {
         is_among_all: bool,
     ) -> Result<ExportView, Failure> {
         let stored = self.local.stored();
+        let gaps = gaps::list(stored, topic, &self.locale).await?;
         let mut counts = ExportView {
-            incomplete_topics: topic.is_incomplete().into(),
+            incomplete_topics: u64::from(!gaps.is_empty()),
             ..ExportView::default()
         };
         let mut history = History::new(stored, topic, &self.names, &output.progress);
         let mut attachments = Attachments::new(&self.local, output);
-        let mut pages = MonthPages::new(&self.locale, topic.title());
+        let mut pages = TopicPages::new(&self.locale, topic, &gaps);
         while !history.is_finished {
             let mut lines = Vec::new();
             for mut message in history.next_batch(&mut counts).await? {
                 let month = self.locale.month_of(message.at);
-                for file in &mut message.files {
-                    attachments
-                        .save(&topic.source, file, &month, &mut counts)
-                        .await?;
-                }
+                attachments
+                    .save_all(&topic.source, &mut message, &month, &mut counts)
+                    .await?;
                 lines.extend(json_line(&message)?);
-                pages.add(&message);
                 counts.messages += 1;
                 counts.secrets += u64::from(message.has_secret);
+                pages.add(message);
                 output::advance(&output.progress, 1);
             }
             output.append(MESSAGES_FILE, lines).await?;
             if history.is_finished {
-                pages.end_page(None);
+                pages.finish();
             }
             for (name, html) in pages.take_unwritten() {
                 output.append(&name, html).await?;
             }
         }
         values::write(&self.local, &topic.source, output, &mut counts).await?;
-        output
-            .append(INDEX_PAGE, pages.index(&counts, is_among_all))
-            .await?;
+        let members = members::save(&self.local, topic, &self.names, output).await?;
+        let index = pages.render_index(&members, &counts, is_among_all);
+        output.append(INDEX_PAGE, index).await?;
         Ok(counts)
     }
 }

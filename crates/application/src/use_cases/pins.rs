@@ -6,7 +6,7 @@
 
 use std::cmp::Reverse;
 
-use kukuri_domain::{EventId, TopicRef, topic::Visibility};
+use kukuri_domain::{EventId, TopicId, TopicRef, topic::Visibility};
 
 use crate::{
     Failure,
@@ -14,7 +14,7 @@ use crate::{
     engine::pins::{PIN_PREFIX, PIN_VALUE, pinned_by},
     ports::EntryPage,
     use_cases::{
-        context::{Local, Running},
+        context::{Local, Running, Stored},
         entries::PAGE_ENTRIES_MAX,
         preferences::write,
         scope::{Scope, communities::Community},
@@ -32,21 +32,28 @@ impl Local {
                 .list_page_pins(&Community::required(topic, source)?)
                 .await;
         }
-        let page = EntryPage {
-            prefix: PIN_PREFIX.to_owned(),
-            after: None,
-            limit: PAGE_ENTRIES_MAX,
-        };
-        let entries = stored.store.entries(topic.id, page).await?;
-        let ids: Vec<EventId> = entries
-            .iter()
-            .filter_map(|one| pinned_by(&one.event.entry()?.key))
-            .collect();
+        let ids = stored.list_pinned_ids(topic.id).await?;
         let muted = stored.store.muted().await?;
         let mut posts = stored.get_shown_posts(&source, ids).await?;
         posts.retain(|post| post.deleted_at.is_none() && !muted.contains(&post.author.pubkey));
         posts.sort_by_key(|post| Reverse(post.event.order()));
         self.complete_posts(&source, posts).await
+    }
+}
+
+impl Stored {
+    /// The ids that the pins of a private topic name. The posts may be deleted, or not on this device.
+    pub(crate) async fn list_pinned_ids(&self, topic: TopicId) -> Result<Vec<EventId>, Failure> {
+        let page = EntryPage {
+            prefix: PIN_PREFIX.to_owned(),
+            after: None,
+            limit: PAGE_ENTRIES_MAX,
+        };
+        let entries = self.store.entries(topic, page).await?;
+        let ids = entries
+            .iter()
+            .filter_map(|one| pinned_by(&one.event.entry()?.key));
+        Ok(ids.collect())
     }
 }
 

@@ -23,7 +23,7 @@ pub struct ExportView {
     pub missing_files: u64,
     /// Messages that were left out because they have a timer.
     pub expiring_messages: u64,
-    /// Texts, values and files that were left out because they hold an invite or a key.
+    /// Messages that lost an invite or a key, and values and files that were left out because they hold one.
     pub secrets: u64,
     /// Topics in which messages may be missing, because they were recreated, long out of touch, or at their quota.
     pub incomplete_topics: u64,
@@ -60,8 +60,8 @@ impl ExportView {
         }
         if secrets > 0 {
             notes.push(words!(
-                "Texts and files left out because they hold an invite or a key: {secrets}",
-                "招待や鍵が入っているため含めなかったテキストとファイル: {secrets} 件"
+                "Texts and files with an invite or a key, which was left out: {secrets}",
+                "招待や鍵が入っていたテキストとファイル（招待や鍵は含めていません）: {secrets} 件"
             ));
         }
         notes.push(Words::new(

@@ -159,9 +159,16 @@ async fn an_overwritten_notice_reaches_a_member_who_is_away_for_40_days() {
     let moved = oma.client().move_topic(home()).await.expect("moved");
     let missing_since = moved.replaces.and_then(|it| it.missing_since);
     assert!(missing_since.expect("a date").0 < left_at);
+    oma.say("back again").await;
     let export = oma.profile.exports.run(oma.client(), Some(home().into()));
-    let index = export.await.expect("exported").text("index.html");
-    assert!(index.contains("messages may be missing"), "{index}");
+    let export = export.await.expect("exported");
+    let index = export.text("index.html");
+    assert!(index.contains("moved to the recreated topic"), "{index}");
+    let among_messages = export
+        .all_text()
+        .matches("<aside>Earlier messages from")
+        .count();
+    assert_eq!(among_messages, 1);
 }
 
 #[tokio::test(start_paused = true)]

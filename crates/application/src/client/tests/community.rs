@@ -493,5 +493,6 @@ async fn an_export_has_no_hidden_post_and_of_newcomers_only_the_reader() {
     settle().await;
     let export = ken.export("lobby").await;
     assert_eq!(export.texts("messages.jsonl"), ["sorry", "may I"]);
+    assert!(export.text("index.html").contains("a moderator has hidden"));
     assert!(!export.all_text().contains("xyzzy"));
 }

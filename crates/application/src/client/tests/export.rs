@@ -1,12 +1,13 @@
 //! Tests what an export of topics holds and leaves out, with whole nodes on fake ports.
 
+use data_encoding::BASE64;
 use kukuri_domain::{EntryValue, UnixMs, event::Draft};
 use serde_json::json;
 
 use super::*;
 use crate::{
     catalogue::Language,
-    client::FileForm,
+    client::{FileForm, Playback},
     ports::{EventLog as _, Origin},
     testing::{export::Exported, files::FakePictures, vault::FakeIdentity},
 };
@@ -171,6 +172,206 @@ async fn batches_lose_nothing_and_months_follow_the_local_time() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_long_month_continues_on_another_page_and_replies_link_to_the_right_one() {
+    const SECOND: &str = "2026-11-page-2.html";
+    let aya = Device::new(&Hub::new(), "Aya", None).await;
+    let lobby = name("lobby");
+    let start = aya.client.now().0 - 2_000;
+    let mut ids = Vec::new();
+    for at in start..start + 1_001 {
+        ids.push(
+            aya.receive_draft(1, Draft::post(&lobby, "hi", UnixMs(at)))
+                .await,
+        );
+    }
+    for parent in [ids[999], ids[1_000]] {
+        aya.client.reply(&lobby, parent, "yes").await.expect("sent");
+    }
+    let export = aya.export("lobby").await;
+    for (page, count, other) in [(PAGE, 1_000, SECOND), (SECOND, 3, PAGE)] {
+        let page = export.text(page);
+        assert_eq!(page.matches("<article").count(), count);
+        assert_eq!(page.matches("<h2>").count(), 1);
+        assert_eq!(page.matches("</html>").count(), 1);
+        assert!(page.contains(other) && export.text("index.html").contains(other));
+    }
+    for (page, id) in [(PAGE, ids[999]), (SECOND, ids[1_000])] {
+        assert!(
+            export
+                .text(SECOND)
+                .contains(&format!("href=\"{page}#{id}\""))
+        );
+        assert!(export.text(page).contains(&format!("id=\"{id}\"")));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_first_page_has_the_members_with_their_photos_and_the_pins() {
+    let hub = Hub::new();
+    let [aya, ken, yui] = three(&hub).await;
+    aya.found_family(&[&ken, &yui]).await;
+    let family = name(FAMILY);
+    let photo = [FakePictures::JPEG, b"Ken"].concat();
+    ken.profile.files().add_user_file("/me.jpg", photo.clone());
+    ken.client
+        .set_photo(None, "/me.jpg", None)
+        .await
+        .expect("set");
+    let pinned = ken.post(FAMILY, "the door code").await;
+    let deleted = ken.post(FAMILY, MARK).await;
+    ken.post(FAMILY, "small talk").await;
+    for id in [pinned, deleted] {
+        ken.client.set_pin(&family, id, true).await.expect("pinned");
+    }
+    ken.client.delete(&family, deleted).await.expect("deleted");
+    settle().await;
+
+    for client in [aya.client.clone(), aya.profile.offline()] {
+        let export = aya
+            .profile
+            .exports
+            .run(&client, Some(family.clone().into()));
+        let export = export.await.expect("exported");
+        let index = export.text("index.html");
+        for part in [
+            "<bdi>Aya</bdi><small>owner",
+            "<img src=\"members/02.jpg\" alt=\"\"><bdi>Ken</bdi>",
+            ">Y</span><bdi>Yui</bdi>",
+            "the door code",
+            &format!("{PAGE}#{pinned}"),
+        ] {
+            assert!(index.contains(part), "{part}: {index}");
+        }
+        assert_eq!(export.files["members/02.jpg"], photo);
+        assert!(!index.contains("small talk") && !export.all_text().contains(MARK));
+        let lines = export.lines("messages.jsonl");
+        let pins = lines.iter().filter(|line| line["is_pinned"] == true);
+        assert_eq!(pins.count(), 1);
+    }
+    let public = aya.export("lobby").await;
+    assert!(!public.all_text().contains("members/"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn sound_and_video_get_a_player_by_their_bytes() {
+    let aya = Device::new(&Hub::new(), "Aya", None).await;
+    aya.post_file("voice", b"\0\0\0\x10ftypM4A \0\0\0\0").await;
+    aya.post_file("fake.mp4", b"#EXTM3U").await;
+    let video = b"\0\0\0\x10ftypmp42\0\0\0\0".to_vec();
+    aya.profile.files().add_user_file("/weir.mp4", video);
+    let form = FileForm {
+        playback: Some(Playback {
+            poster: Some(BASE64.encode(FakePictures::JPEG)),
+            ..Playback::default()
+        }),
+        ..FileForm::new("/weir.mp4")
+    };
+    sleep(Duration::from_secs(1)).await;
+    let posted = aya.client.publish(name("lobby"), "", None, vec![form]);
+    posted.await.expect("posted");
+
+    let page = aya.export("lobby").await.text(PAGE);
+    for (part, count) in [
+        (
+            "<audio controls preload=\"none\" src=\"files/2026-11/0001-voice.m4a\"",
+            1,
+        ),
+        (
+            "<video controls preload=\"none\" src=\"files/2026-11/0003-weir.mp4\"",
+            1,
+        ),
+        (" poster=\"previews/2026-11/0004.jpg\"", 1),
+        (" src=", 2),
+        ("media-src 'self' file:", 1),
+    ] {
+        assert_eq!(page.matches(part).count(), count, "{part}: {page}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_repost_keeps_its_photo_also_in_another_topic() {
+    let aya = Device::new(&Hub::new(), "Aya", None).await;
+    let lobby = name("lobby");
+    aya.client.join(name("birds")).await.expect("joined");
+    let id = aya
+        .post_file("heron.jpg", FakePictures::JPEG)
+        .await
+        .event
+        .id();
+    sleep(Duration::from_secs(1)).await;
+    for (topic, pictures) in [("lobby", 2), ("birds", 1)] {
+        let reposted = aya.client.quote(&lobby, id, "", Some(name(topic).into()));
+        reposted.await.expect("sent");
+        let export = aya.export(topic).await;
+        let repost = export.lines("messages.jsonl").pop().expect("a line");
+        let path = repost["quote"]["files"][0]["path"]
+            .as_str()
+            .expect("a path");
+        assert_eq!(export.files[path], FakePictures::JPEG);
+        assert_eq!(export.text(PAGE).matches("<img").count(), pictures);
+        assert_eq!((export.view.files, export.view.missing_files), (1, 0));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_message_loses_only_its_invite_or_key() {
+    const REDACTED: &str = "Join with […] by Friday. […] is mine.";
+    let aya = Device::new(&Hub::new(), "Aya", None).await;
+    let lobby = name("lobby");
+    aya.found_family(&[]).await;
+    let invite = aya.client.invite(name(FAMILY), true, None).await;
+    let ticket = invite.expect("invited").ticket;
+    let text = format!(
+        "Join with {ticket} by Friday. nsec1{} is mine.",
+        MARK.repeat(12)
+    );
+    let id = aya
+        .receive_draft(1, Draft::post(&lobby, &text, aya.client.now()))
+        .await;
+    sleep(Duration::from_secs(1)).await;
+    aya.client.reply(&lobby, id, "ok").await.expect("sent");
+    sleep(Duration::from_secs(1)).await;
+    aya.client
+        .quote(&lobby, id, "see", None)
+        .await
+        .expect("sent");
+
+    let export = aya.export("lobby").await;
+    let lines = export.lines("messages.jsonl");
+    assert_eq!(lines[0]["text"], REDACTED);
+    assert_eq!(lines[0]["has_secret"], true);
+    assert_eq!(lines[1]["reply_to"]["text"], REDACTED);
+    assert_eq!(lines[2]["quote"]["text"], REDACTED);
+    assert_eq!(export.view.secrets, 1);
+    let all = export.all_text();
+    assert!(!all.contains(MARK) && !all.contains("kukuri1"), "{all}");
+    assert!(export.text(PAGE).contains("was left out of this text"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn common_harmless_files_keep_their_endings() {
+    let aya = Device::new(&Hub::new(), "Aya", None).await;
+    let script = b"<?xml version='1.0'?><script xmlns='http://www.w3.org/1999/xhtml'/>";
+    let files: [(&str, &[u8], &str); 7] = [
+        ("hike.gpx", b"<?xml version='1.0'?><gpx/>", ""),
+        ("bills.numbers", b"one", ""),
+        ("memo.amr", b"#!AMR\n\0", ""),
+        ("00001.MTS", b"two", ""),
+        ("heron.CR3", b"three", ""),
+        ("trap.gpx", script, ".bin"),
+        ("setup.exe", b"four", ".bin"),
+    ];
+    for (file, bytes, _) in files {
+        aya.post_file(file, bytes).await;
+    }
+    let export = aya.export("lobby").await;
+    for (number, (file, bytes, added)) in (1..).zip(files) {
+        let path = format!("files/2026-11/{number:04}-{file}{added}");
+        assert_eq!(export.text(&path), String::from_utf8_lossy(bytes));
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn an_export_warns_once_the_ceiling_has_dropped_messages() {
     let mut profile = FakeProfile::default();
     profile.topic_bytes_max = Some(10_000);
@@ -189,7 +390,9 @@ async fn an_export_warns_once_the_ceiling_has_dropped_messages() {
     let export = aya.export("lobby").await;
     assert!(export.view.messages < 20);
     assert_eq!(export.view.incomplete_topics, 1);
-    assert!(export.text("index.html").contains("may be missing"));
+    for page in ["index.html", PAGE] {
+        assert!(export.text(page).contains("has dropped old ones"), "{page}");
+    }
 }
 
 #[tokio::test(start_paused = true)]
@@ -206,10 +409,7 @@ async fn nothing_that_is_left_out_shows_in_a_reply_or_a_quote() {
     let draft = |text: &str| Draft::post(&lobby, text, client.now());
     let deleted = aya.post("lobby", MARK).await;
     let file = aya.post_file("xyzzy.txt", MARK.as_bytes()).await.event.id();
-    let invite = aya
-        .receive_draft(1, draft(&format!("{MARK} {ticket}")))
-        .await;
-    for id in [deleted, file, invite] {
+    for id in [deleted, file] {
         client.reply(&lobby, id, "a reply").await.expect("sent");
         client
             .quote(&lobby, id, "a quote", None)
@@ -240,7 +440,7 @@ async fn nothing_that_is_left_out_shows_in_a_reply_or_a_quote() {
     let text = export.all_text();
     assert!(!text.contains(MARK) && !text.contains("kukuri1"), "{text}");
     let missing = json!({ "state": "missing" }).to_string();
-    assert_eq!(text.matches(&missing).count(), 10);
+    assert_eq!(text.matches(&missing).count(), 7);
     let view = export.view;
     assert_eq!(
         (
@@ -249,7 +449,7 @@ async fn nothing_that_is_left_out_shows_in_a_reply_or_a_quote() {
             view.expiring_messages,
             view.secrets
         ),
-        (12, 1, 1, 3)
+        (8, 1, 1, 2)
     );
 }
 

@@ -1,33 +1,27 @@
-//! Copies members' files into an export, and makes previews of pictures.
+//! Copies the files of messages into an export, and makes previews of pictures.
 //!
-//! A browser ignores `download` on a link to a local file, and opens the file by its ending. So a linked file must
-//! never keep an ending that a browser or the system would run. Pages embed only pictures that were encoded anew.
+//! A page shows a picture as soon as it opens, so it gets a preview that kukuri has encoded, never a member's bytes.
 
 use std::collections::HashMap;
 
 use kukuri_domain::{
     EventId, FileId,
-    file::{MediaKind, MediaType, safe_name},
+    file::{MediaKind, MediaType},
     limits::PICTURE_BYTES_MAX,
     mailbox::SmallCopy,
 };
 
 use super::{
-    message::{File, SavedFile, has_secret},
+    endings::harmless_name,
+    message::{File, Message, Reference, SavedFile, has_secret},
     output::Output,
 };
 use crate::{
     Failure,
-    ports::{FileError, PreviewSize},
+    ports::{FileError, Picture, PreviewSize},
     use_cases::{context::Local, files::Library, scope::Source},
     views::{ExportView, FileState, FileView},
 };
-
-/// The endings that a linked file keeps. Any other gets `.bin` after it.
-const PASSIVE_ENDINGS: &str = "jpg jpeg png gif webp avif heic heif bmp tif tiff dng psd \
-    mp4 m4v mov webm mkv avi 3gp ogv mp3 m4a mka aac ogg opus flac wav \
-    pdf txt md log csv json ics vcf epub rtf doc docx xls xlsx ppt pptx odt ods odp \
-    zip 7z rar tar gz xz zst bin";
 
 /// Saved files that are remembered, so that a file which many posts name is copied once.
 const REMEMBERED_MAX: usize = 4_096;
@@ -54,8 +48,34 @@ impl<'a> Attachments<'a> {
         }
     }
 
+    /// Saves the files of a message and of the message that it quotes, and records their paths in it.
+    pub(super) async fn save_all(
+        &mut self,
+        source: &Source,
+        message: &mut Message,
+        month: &str,
+        counts: &mut ExportView,
+    ) -> Result<(), Failure> {
+        for file in &mut message.files {
+            self.save(source, file, month, counts).await?;
+        }
+        if let Some(Reference::Here(quoted)) = &mut message.quote {
+            let mut quoted_counts = ExportView::default();
+            for file in &mut quoted.files {
+                self.save(source, file, month, &mut quoted_counts).await?;
+            }
+            counts.files += quoted_counts.files;
+            // The original message already counts the files that are left out.
+            if !quoted.is_in_pages {
+                counts.missing_files += quoted_counts.missing_files;
+                counts.secrets += quoted_counts.secrets;
+            }
+        }
+        Ok(())
+    }
+
     /// Saves what this device has of a file, and records where.
-    pub(super) async fn save(
+    async fn save(
         &mut self,
         source: &Source,
         file: &mut File,
@@ -72,16 +92,14 @@ impl<'a> Attachments<'a> {
         let library = self.local.stored().library()?;
         let mut preview = None;
         if let Some(media) = check(library, &file.view, self.output, counts).await? {
-            let path = format!("files/{stem}-{}", passive_name(&file.name, media));
+            let name = harmless_name(library, id, &file.name, media).await?;
+            let path = format!("files/{stem}-{name}");
             copy(library, id, self.output, &path).await?;
             file.saved.path = Some(path);
-            if media.kind() == MediaKind::Picture && id.size() <= PICTURE_BYTES_MAX {
-                let bytes = library.read_picture(id).await?;
-                // A picture that does not decode is a file like any other.
-                if let Ok(picture) = library.pictures.preview(bytes, PreviewSize::Small).await {
-                    file.saved.dimensions = Some((picture.width, picture.height));
-                    preview = Some(picture.bytes.to_vec());
-                }
+            file.saved.player = choose_player(&file.view, media);
+            if let Some(picture) = make_preview(library, id, media).await? {
+                file.saved.dimensions = Some((picture.width, picture.height));
+                preview = Some(picture.bytes.to_vec());
             }
         } else if let Some(event) = file.view.small_copy {
             preview = self.preview_small_copy(source, event).await?;
@@ -166,16 +184,30 @@ pub(super) async fn copy(
     Ok(())
 }
 
-fn passive_name(name: &str, media: MediaType) -> String {
-    let name = safe_name(name);
-    let ending = name.rsplit_once('.').map_or("", |(_, ending)| ending);
-    let is_passive = PASSIVE_ENDINGS
-        .split(' ')
-        .any(|it| it.eq_ignore_ascii_case(ending));
-    // A browser that does not know an ending may go by the bytes.
-    if is_passive && !matches!(media.ending, "html" | "xml") {
-        name
-    } else {
-        name + ".bin"
+/// Encodes a checked picture anew. Returns `None` for any other file, and for a picture that does not decode.
+pub(super) async fn make_preview(
+    library: &Library,
+    file: FileId,
+    media: MediaType,
+) -> Result<Option<Picture>, Failure> {
+    if media.kind() != MediaKind::Picture || file.size() > PICTURE_BYTES_MAX {
+        return Ok(None);
+    }
+    let bytes = library.read_picture(file).await?;
+    Ok(library
+        .pictures
+        .preview(bytes, PreviewSize::Small)
+        .await
+        .ok())
+}
+
+/// Chooses how the pages play a file. `media` is the type of its first bytes.
+fn choose_player(file: &FileView, media: MediaType) -> Option<MediaKind> {
+    media.playable()?;
+    match media.kind() {
+        // The start of an MP4 often does not say whether it has a picture. The sender has looked at the whole file.
+        MediaKind::Video if file.kind == MediaKind::Audio => Some(MediaKind::Audio),
+        kind @ (MediaKind::Audio | MediaKind::Video) => Some(kind),
+        _ => None,
     }
 }

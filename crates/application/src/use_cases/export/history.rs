@@ -5,22 +5,21 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kukuri_domain::{AuthorId, EventId, EventOrder, TopicId, UnixMs};
+use kukuri_domain::{AuthorId, EventId, EventOrder, TopicId, TopicKeys, UnixMs};
 
 use super::{
     Topic,
-    message::{File, Message, Names, Reaction, Reference, has_secret},
+    message::{File, Message, Names, Original, Reaction, Reference, has_secret, redact},
     output::advance,
 };
 use crate::{
     Failure,
-    ports::TopicSummary,
     use_cases::{
         context::Stored,
         operations::Progress,
         scope::{Source, hider},
     },
-    views::{ExportView, FirstLine, PostView, ReactionView, one_line},
+    views::{ExportView, FileState, FirstLine, PostView, QuoteView, ReactionView, one_line},
 };
 
 /// Posts that are read at once from each topic of the store.
@@ -29,6 +28,7 @@ const BATCH_POSTS: u32 = 200;
 pub(super) struct History<'a> {
     stored: &'a Stored,
     source: &'a Source,
+    pinned: &'a [EventId],
     names: &'a Names,
     progress: &'a Progress,
     /// The remaining lines of a talk whose posts have not arrived, oldest first.
@@ -48,6 +48,7 @@ impl<'a> History<'a> {
         Self {
             stored,
             source: &topic.source,
+            pinned: &topic.pinned,
             names,
             progress,
             first_lines: &topic.first_lines,
@@ -78,15 +79,7 @@ impl<'a> History<'a> {
 
         let mut messages = self.take_first_lines();
         for mut post in posts {
-            if !post.files.is_empty() {
-                let topic = post.earlier_topic_id.unwrap_or(self.source.topic);
-                stored
-                    .add_availability(None, topic, post.files.iter_mut().collect())
-                    .await?;
-                stored
-                    .add_small_copies_even_if_muted(topic, &mut post)
-                    .await?;
-            }
+            self.locate_files(&mut post).await?;
             messages.push(self.build_message(&post, &parents));
         }
         messages.sort_by_key(|message| message.at);
@@ -112,6 +105,35 @@ impl<'a> History<'a> {
         }
         posts.truncate(BATCH_POSTS as usize);
         Ok(posts)
+    }
+
+    /// Fills in what this device has of the files of a post, and of the post that it quotes.
+    async fn locate_files(&self, post: &mut PostView) -> Result<(), Failure> {
+        let topic = post.earlier_topic_id.unwrap_or(self.source.topic);
+        self.locate_files_in(topic, post).await?;
+        if let Some(quote) = &mut post.quote
+            && let Some(quoted) = &mut quote.post
+        {
+            self.locate_files_in(topic, quoted).await?;
+            // A quote from another public topic does not bring the files along. They may be here for that topic.
+            if let Some(name) = &quote.from {
+                self.locate_files_in(TopicKeys::public(name.clone()).id, quoted)
+                    .await?;
+            }
+        }
+        Ok(())
+    }
+
+    async fn locate_files_in(&self, topic: TopicId, post: &mut PostView) -> Result<(), Failure> {
+        let files = post.files.iter_mut();
+        let absent = Vec::from_iter(files.filter(|it| it.availability.state != FileState::Here));
+        if !absent.is_empty() {
+            self.stored.add_availability(None, topic, absent).await?;
+            self.stored
+                .add_small_copies_even_if_muted(topic, post)
+                .await?;
+        }
+        Ok(())
     }
 
     /// Takes the first lines that come before the next batch.
@@ -159,15 +181,14 @@ impl<'a> History<'a> {
 
     fn build_message(&self, post: &PostView, parents: &BTreeMap<EventId, &PostView>) -> Message {
         let parent = post.reply.map(|reply| parents.get(&reply.parent).copied());
-        let quote = post.quote.as_ref();
         let urls = post.external_files.iter().filter(|url| !has_secret(url));
         Message {
             id: Some(post.event.id()),
             is_doubtful: post.is_doubtful,
+            is_pinned: self.pinned.contains(&post.event.id()),
             edited_at: post.edited.as_ref().map(|edit| edit.at),
-            reply_to: parent.map(|parent| self.refer_to(parent, true, one_line)),
-            quote: quote
-                .map(|it| self.refer_to(it.post.as_deref(), it.from.is_none(), str::to_owned)),
+            reply_to: parent.map(|parent| self.refer_to_parent(parent)),
+            quote: post.quote.as_ref().map(|quote| self.refer_to_quoted(quote)),
             reactions: post
                 .reactions
                 .iter()
@@ -183,26 +204,42 @@ impl<'a> History<'a> {
         }
     }
 
-    fn refer_to(
-        &self,
-        post: Option<&PostView>,
-        is_in_topic: bool,
-        excerpt: fn(&str) -> String,
-    ) -> Reference {
-        let may_repeat = |post: &&PostView| {
-            self.is_readable(post)
-                && !has_timer(post)
-                && !post.is_doubtful
-                && !has_secret(post.words())
+    /// A reply repeats the first words of its parent.
+    fn refer_to_parent(&self, parent: Option<&PostView>) -> Reference {
+        let Some(parent) = parent.filter(|it| self.may_repeat(it)) else {
+            return Reference::Missing;
         };
-        post.filter(may_repeat)
-            .map_or(Reference::Missing, |post| Reference::Here {
-                id: post.event.id(),
-                at: post.event.order().at(),
-                author: self.names.person(&post.author),
-                text: excerpt(post.words()),
-                is_linked: is_in_topic && self.is_shown(post),
-            })
+        let mut original = self.build_original(parent);
+        original.text = one_line(&original.text);
+        Reference::Here(original)
+    }
+
+    /// A quote repeats the whole text and the files.
+    fn refer_to_quoted(&self, quote: &QuoteView) -> Reference {
+        let Some(quoted) = quote.post.as_deref().filter(|it| self.may_repeat(it)) else {
+            return Reference::Missing;
+        };
+        let mut original = self.build_original(quoted);
+        original.files = quoted.files.iter().cloned().map(File::from).collect();
+        original.is_in_pages &= quote.from.is_none();
+        Reference::Here(original)
+    }
+
+    /// Whether a reply or a quote may show this post. A post that a thief may have written would lack its warning there.
+    fn may_repeat(&self, post: &PostView) -> bool {
+        self.is_readable(post) && !has_timer(post) && !post.is_doubtful
+    }
+
+    fn build_original(&self, post: &PostView) -> Original {
+        Original {
+            id: post.event.id(),
+            at: post.event.order().at(),
+            author: self.names.person(&post.author),
+            text: redact(post.words()),
+            files: Vec::new(),
+            is_in_pages: self.is_shown(post),
+            page: None,
+        }
     }
 
     /// Returns `None` if only outsiders gave it.
@@ -222,21 +259,18 @@ impl<'a> History<'a> {
     }
 }
 
-/// The counts of each topic of the store that a [`History`] reads.
-pub(super) async fn summarise(
-    stored: &Stored,
-    source: &Source,
-) -> Result<Vec<TopicSummary>, Failure> {
+/// Counts the stored posts that a [`History`] reads, including those that it leaves out.
+pub(super) async fn count_posts(stored: &Stored, source: &Source) -> Result<u64, Failure> {
     let me = stored.profile.author;
-    let mut summaries = Vec::new();
+    let mut posts = 0;
     for topic in list_holders(source, me) {
-        summaries.push(stored.store.summary(topic, me).await?);
+        posts += stored.store.summary(topic, me).await?.posts;
     }
-    Ok(summaries)
+    Ok(posts)
 }
 
 /// The topics of the store to read. Only the plain topic has the posts of a user who is outside the circle.
-fn list_holders(source: &Source, me: AuthorId) -> Vec<TopicId> {
+pub(super) fn list_holders(source: &Source, me: AuthorId) -> Vec<TopicId> {
     if source.lacks(me) {
         source.topics()
     } else {

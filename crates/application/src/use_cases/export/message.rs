@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use kukuri_domain::{AuthorId, EventId, UnixMs, is_deceptive, roster::SecretKind};
+use kukuri_domain::{AuthorId, EventId, UnixMs, file::MediaKind, is_deceptive, roster::SecretKind};
 use kukuri_protocol::json::{time, time_option};
 use serde::Serialize;
 
@@ -14,6 +14,9 @@ use crate::views::{AuthorView, ContactView, FileView};
 const ACCOUNT_KEY_PREFIXES: [&str; 2] = ["nsec1", "ncryptsec1"];
 const ACCOUNT_KEY_CHARS_MIN: usize = 58;
 
+/// The text that stands in the place of an invite or a key.
+const SECRET_MARKER: &str = "[…]";
+
 #[derive(Serialize)]
 pub(super) struct Message {
     /// `None` for a first line of a talk whose post has not arrived.
@@ -22,9 +25,10 @@ pub(super) struct Message {
     pub(super) at: UnixMs,
     pub(super) author: Person,
     pub(super) text: String,
-    /// Whether the text was left out because it holds an invite or a key.
+    /// Whether an invite or a key was removed from the text.
     pub(super) has_secret: bool,
     pub(super) is_doubtful: bool,
+    pub(super) is_pinned: bool,
     #[serde(with = "time_option")]
     pub(super) edited_at: Option<UnixMs>,
     pub(super) reply_to: Option<Reference>,
@@ -36,13 +40,14 @@ pub(super) struct Message {
 
 impl Message {
     pub(super) fn new(at: UnixMs, author: Person, text: &str) -> Self {
-        let has_secret = has_secret(text);
+        let redacted = redact(text);
         Self {
             id: None,
             at,
             author,
-            text: if has_secret { "" } else { text }.to_owned(),
-            has_secret,
+            has_secret: redacted != text,
+            text: redacted,
+            is_pinned: false,
             is_doubtful: false,
             edited_at: None,
             reply_to: None,
@@ -62,21 +67,31 @@ pub(super) struct Person {
 }
 
 /// The message that a reply or a quote names.
-#[derive(Clone, Serialize)]
+#[derive(Serialize)]
 #[serde(tag = "state", rename_all = "snake_case")]
 pub(super) enum Reference {
     /// It is not on this device, or must not be shown.
     Missing,
-    Here {
-        id: EventId,
-        #[serde(with = "time")]
-        at: UnixMs,
-        author: Person,
-        text: String,
-        /// Whether the pages of this topic have it.
-        #[serde(skip)]
-        is_linked: bool,
-    },
+    Here(Original),
+}
+
+/// The part of a message that a reply or a quote repeats.
+#[derive(Serialize)]
+pub(super) struct Original {
+    pub(super) id: EventId,
+    #[serde(with = "time")]
+    pub(super) at: UnixMs,
+    pub(super) author: Person,
+    pub(super) text: String,
+    /// Only a quote repeats the files.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) files: Vec<File>,
+    /// Whether the pages of this topic also show it as a message of its own.
+    #[serde(skip)]
+    pub(super) is_in_pages: bool,
+    /// The page that shows it there. `pages` fills this in.
+    #[serde(skip)]
+    pub(super) page: Option<String>,
 }
 
 #[derive(Serialize)]
@@ -107,7 +122,7 @@ impl From<FileView> for File {
             }
             .to_owned(),
             size: view.size,
-            alt: view.alt.clone().filter(|alt| !has_secret(alt)),
+            alt: view.alt.as_deref().map(redact),
             saved: SavedFile::default(),
             view,
         }
@@ -122,6 +137,9 @@ pub(super) struct SavedFile {
     /// The preview's width and height.
     #[serde(skip)]
     pub(super) dimensions: Option<(u32, u32)>,
+    /// Whether the pages play it as audio or as video. `None` if they only link to it.
+    #[serde(skip)]
+    pub(super) player: Option<MediaKind>,
 }
 
 /// The names under which the user sees people.
@@ -161,10 +179,23 @@ impl Names {
 
 /// Whether a text holds an invite, a pairing code, an owner key or the key of an account.
 pub(super) fn has_secret(text: &str) -> bool {
-    let is_key = |rest: &str| {
-        rest.bytes().take_while(u8::is_ascii_alphanumeric).count() >= ACCOUNT_KEY_CHARS_MIN
-    };
-    let mut prefixes = ACCOUNT_KEY_PREFIXES.into_iter();
-    SecretKind::in_text(text).is_some()
-        || prefixes.any(|prefix| text.split(prefix).skip(1).any(is_key))
+    redact(text) != text
+}
+
+/// Replaces each invite, pairing code, owner key and key of an account with [`SECRET_MARKER`].
+pub(super) fn redact(text: &str) -> String {
+    let mut redacted = SecretKind::redact(text, SECRET_MARKER);
+    for prefix in ACCOUNT_KEY_PREFIXES {
+        let mut from = 0;
+        while let Some(start) = redacted[from..].find(prefix).map(|at| from + at) {
+            from = start + prefix.len();
+            let rest = redacted[from..].bytes();
+            let length = rest.take_while(u8::is_ascii_alphanumeric).count();
+            if length >= ACCOUNT_KEY_CHARS_MIN {
+                redacted.replace_range(start..from + length, SECRET_MARKER);
+                from = start;
+            }
+        }
+    }
+    redacted
 }

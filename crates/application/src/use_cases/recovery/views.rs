@@ -7,7 +7,7 @@
 
 use std::collections::BTreeSet;
 
-use kukuri_domain::{TopicId, TopicName, topic::Visibility};
+use kukuri_domain::{TopicId, TopicName, UnixMs, topic::Visibility};
 use kukuri_protocol::membership::awaited_inviter;
 
 use crate::{
@@ -61,6 +61,14 @@ impl Stored {
             return Ok(Vec::new());
         }
         Ok(self.preferences().await?.moves().await?.list_earlier(topic))
+    }
+
+    /// The time from which this device may lack posts of `old`, because it moved to the recreated topic before it
+    /// had synced. `None` if it lacks nothing, or has not moved.
+    pub(crate) async fn find_missing_since(&self, old: TopicId) -> Result<Option<UnixMs>, Failure> {
+        Ok(TopicRecord::load(self.book.as_ref(), old)
+            .await?
+            .missing_since)
     }
 
     pub(super) fn notices(&self) -> Notices<'_> {
@@ -201,9 +209,7 @@ impl Stored {
                 topic: moved.after.old.clone(),
                 topic_id: moved.old,
                 state: MoveState::Moved,
-                missing_since: TopicRecord::load(self.book.as_ref(), moved.old)
-                    .await?
-                    .missing_since,
+                missing_since: self.find_missing_since(moved.old).await?,
             }));
         }
         let Some(offer) = offers.iter().find(|offer| offer.new.id == new) else {

@@ -223,6 +223,24 @@ async fn whoever_has_accepted_the_new_invite_is_told_to_wait() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn an_export_of_a_recreated_topic_says_when_it_lacks_the_old_one() {
+    let Family { mika, ken, old, .. } = &after_theft().await;
+    let is_warned = async |topic: &TopicName| {
+        let export = ken.profile.exports.run(&ken.client, Some(topic.into()));
+        let index = export.await.expect("exported").text("index.html");
+        index.contains("This topic was recreated")
+    };
+    mika.remake().await;
+    let (_, new) = ken.follow(mika).await;
+    assert!(is_warned(&new).await, "before the move");
+    ken.client.move_topic(new).await.expect("moved");
+    sleep(OUTAGE).await;
+    assert!(!is_warned(&name("family")).await);
+    ken.profile.book().erase(*old).await.expect("erased");
+    assert!(is_warned(&name("family")).await, "after erasing");
+}
+
+#[tokio::test(start_paused = true)]
 async fn an_export_has_the_earlier_posts_once_and_warns_of_the_thief() {
     let Family {
         mika, ken, thief, ..
