@@ -1,7 +1,24 @@
-//! Exports topics as pages that a browser opens without kukuri (ADR 0102).
+//! Exports topics to a folder, as pages that a browser opens without kukuri (ADR 0102).
 //!
-//! Owns which topics an export has, and the order of its steps. Must never change the profile, ask the network, or
-//! hold more than one batch of messages.
+//! **An export has the messages that the user may read, and nothing that was deleted, is meant to disappear, or gives
+//! access to a topic or an account.**
+//!
+//! The request `export.start` calls [`Local::start_export`], which runs the export as a long operation. The desktop app
+//! sends that request to its node. `kukuri export` runs it in its own process, on the read-only database.
+//!
+//! These are the steps for each topic:
+//!
+//! 1. `gaps` finds the periods of which this device may lack messages.
+//! 2. `history` reads the posts in batches, decides which are exported, and turns each into a `message`.
+//! 3. `attachments` copies their files, under names that are safe to open (`endings`).
+//! 4. Each message becomes a line of `messages.jsonl`, and an `article` in the `pages` of its month.
+//! 5. `values` writes the topic's entries, and `members` saves the members' photos.
+//! 6. `pages` writes the first page, which lists the members, the months, the pins, and what was left out.
+//!
+//! All files go through `output` to the port in `export_disk`, which moves them into place once all topics are done.
+//!
+//! An export must never change the profile or use the network. It reads one batch of messages at a time, so a large
+//! topic needs no more memory than a small one.
 
 mod article;
 mod attachments;
@@ -60,7 +77,7 @@ struct Topic {
 }
 
 impl Topic {
-    /// Loads a topic that is joined or was left.
+    /// Loads a topic that the user has joined, or has left without erasing it.
     async fn load(stored: &Stored, topic: &TopicRef) -> Result<Self, Failure> {
         let (joined, source) = stored.resolve_source(topic, Scope::Circle).await?;
         if joined.name.is_of_devices() {
@@ -93,7 +110,10 @@ impl Topic {
         })
     }
 
-    /// Loads every topic, by name. An earlier topic is part of the one that shows its posts.
+    /// Loads every topic, sorted by name.
+    ///
+    /// A recreated topic or a renewed direct message also shows the posts of the topics before it. Those earlier topics
+    /// are left out here, so that no post is exported twice.
     async fn load_all(stored: &Stored) -> Result<Vec<Self>, Failure> {
         let mut ids = BTreeSet::from_iter(stored.store.stored_topics().await?);
         ids.extend(stored.list_joined().await?.iter().map(|topic| topic.id));
@@ -105,7 +125,7 @@ impl Topic {
                     earlier.extend(topic.source.earlier.iter().copied());
                     topics.insert((topic.view.name.clone(), topic.view.id), topic);
                 }
-                // The store also has topics that only kukuri uses.
+                // Skip the topics that only kukuri uses, such as the devices' topic and the circle topics.
                 Err(failure) if matches!(failure.code, Code::NotJoined | Code::Refused) => {}
                 Err(failure) => return Err(failure),
             }
@@ -157,7 +177,7 @@ impl Local {
     }
 }
 
-/// What all topics of one export share.
+/// The state that all topics of one export share.
 struct Export {
     local: Local,
     names: Names,
@@ -165,7 +185,7 @@ struct Export {
 }
 
 impl Export {
-    /// Writes one topic into the folder itself, or else each topic into a subfolder.
+    /// Writes `topic` into the folder itself. If it is `None`, writes every topic into a subfolder of its own.
     async fn write(&self, topic: Option<Topic>, output: &Output) -> Result<ExportView, Failure> {
         let stored = self.local.stored();
         let is_all = topic.is_none();
@@ -179,7 +199,7 @@ impl Export {
         let mut links = Vec::new();
         for (index, topic) in topics.iter().enumerate() {
             let folder = if is_all {
-                // The number keeps apart names that a disk takes for the same.
+                // The number keeps the folders apart if two names differ only in case, which many disks ignore.
                 let name = topic.view.name.as_str().replace(['/', '\\'], "_");
                 safe_name(&format!("{:02}-{name}", index + 1)) + "/"
             } else {

@@ -1,4 +1,7 @@
 //! The port through which an export reaches the user's disk.
+//!
+//! `export` creates a folder, appends to files in it, and finally publishes it. Until then the files are kept apart, so
+//! that a failed or cancelled export never looks complete. `wiring` implements the port for the real disk.
 
 use std::sync::Arc;
 
@@ -11,15 +14,15 @@ use crate::{Failure, use_cases::operations::Progress};
 /// The first page of an export. A folder without it is incomplete.
 pub const INDEX_PAGE: &str = "index.html";
 
-/// The machine on which exports are written.
+/// The disk and the time zone of the machine on which exports are written.
 pub trait ExportDisk: Send + Sync {
     /// Begins an export in a new or empty folder. Blocks.
     ///
     /// # Errors
-    /// [`Code::Usage`] if something is there; [`Code::ReadOnly`], [`Code::DiskFull`].
+    /// [`Code::Usage`] if the path is a file, or a folder that is not empty; [`Code::ReadOnly`], [`Code::DiskFull`].
     fn create(&self, folder: &str) -> Result<Arc<dyn ExportFolder>, Failure>;
 
-    /// How far the user's local time was ahead of UTC at this time.
+    /// The offset of the user's local time from UTC at the given time, in seconds. It is positive east of Greenwich.
     fn utc_offset_secs(&self, at: UnixMs) -> i32;
 }
 
@@ -33,8 +36,9 @@ pub trait ExportFolder: Send + Sync {
     /// [`Code::ReadOnly`], [`Code::DiskFull`].
     fn append(&self, name: &str, bytes: &[u8]) -> Result<(), Failure>;
 
-    /// Creates an empty file for a member's bytes, which the system is to open with care. Returns `false` if a file
-    /// has this name, or one that the disk takes for the same.
+    /// Creates an empty file for a member's bytes. Where the system supports it, the file is marked as downloaded, so
+    /// that programs open it with care. Returns `false` if the name is taken, also in a spelling that the disk treats
+    /// as the same.
     ///
     /// # Errors
     /// [`Code::ReadOnly`], [`Code::DiskFull`].

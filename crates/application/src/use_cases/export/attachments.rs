@@ -23,7 +23,7 @@ use crate::{
     views::{ExportView, FileState, FileView},
 };
 
-/// Saved files that are remembered, so that a file which many posts name is copied once.
+/// The most saved files that are remembered. A remembered file is not copied again when another post has it too.
 const REMEMBERED_MAX: usize = 4_096;
 
 /// The bytes at the start of a file that are searched for an invite or a key.
@@ -33,7 +33,7 @@ const SEARCHED_BYTES: usize = 16 * 1024;
 pub(super) struct Attachments<'a> {
     local: &'a Local,
     output: &'a Output,
-    /// Begins each name, so that no two collide on any disk.
+    /// The number of the latest file. It begins each file's name, so that no two names collide on any disk.
     number: u64,
     saved: HashMap<FileId, SavedFile>,
 }
@@ -74,7 +74,9 @@ impl<'a> Attachments<'a> {
         Ok(())
     }
 
-    /// Saves what this device has of a file, and records where.
+    /// Saves a file and its preview, and records their paths in `file`.
+    ///
+    /// If a picture is not on this device, the small copy that its author sent through the mailbox is the preview.
     async fn save(
         &mut self,
         source: &Source,
@@ -109,7 +111,7 @@ impl<'a> Attachments<'a> {
             self.output.append(&path, bytes).await?;
             file.saved.preview = Some(path);
         }
-        // A small copy counts only for its own post.
+        // Never remember a small copy. Nothing proves that it shows the file, so another post must not get it.
         if file.saved.path.is_some() {
             if self.saved.len() == REMEMBERED_MAX {
                 self.saved.clear();
@@ -138,7 +140,10 @@ impl<'a> Attachments<'a> {
     }
 }
 
-/// Checks and counts a file. Returns the type of its bytes, or `None` if it is left out.
+/// Decides whether a file is exported, and counts it. Returns the type of its bytes, or `None` if it is left out.
+///
+/// A file is left out if it is missing or damaged, if it is a stranger's that the user has not asked to see, or if it
+/// holds an invite or a key.
 pub(super) async fn check(
     library: &Library,
     file: &FileView,
@@ -168,7 +173,7 @@ pub(super) async fn check(
     Ok(Some(MediaType::sniff(&head)))
 }
 
-/// Copies a checked file. If the path is taken, it must be by the same file.
+/// Copies a file that passed [`check`]. Does nothing if the path exists, so different files need different paths.
 pub(super) async fn copy(
     library: &Library,
     file: FileId,

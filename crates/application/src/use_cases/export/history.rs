@@ -1,7 +1,7 @@
 //! Reads the messages of a topic in batches, oldest first.
 //!
-//! Owns which posts an export has. One rule decides for a post, a parent and a quoted post, so nothing that is left
-//! out comes back as the line of another message.
+//! This module decides which posts are exported. It applies the same rule to the parent of a reply and to a quoted
+//! post, so that a text which is left out cannot appear inside another message. It ignores whom the user has muted.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,7 +22,7 @@ use crate::{
     views::{ExportView, FileState, FirstLine, PostView, QuoteView, ReactionView, one_line},
 };
 
-/// Posts that are read at once from each topic of the store.
+/// The most posts in one batch.
 const BATCH_POSTS: u32 = 200;
 
 pub(super) struct History<'a> {
@@ -31,9 +31,9 @@ pub(super) struct History<'a> {
     pinned: &'a [EventId],
     names: &'a Names,
     progress: &'a Progress,
-    /// The remaining lines of a talk whose posts have not arrived, oldest first.
+    /// The first lines of a direct message that no batch has returned yet, oldest first.
     first_lines: &'a [FirstLine],
-    /// Where the next batch begins.
+    /// The position at which the next batch begins.
     from: EventOrder,
     pub(super) is_finished: bool,
 }
@@ -57,7 +57,8 @@ impl<'a> History<'a> {
         }
     }
 
-    /// The next messages. A batch may be empty before the end.
+    /// Returns the next messages. The result is empty if all posts of the batch are left out, so the caller must check
+    /// `is_finished` for the end.
     pub(super) async fn next_batch(
         &mut self,
         counts: &mut ExportView,
@@ -158,12 +159,15 @@ impl<'a> History<'a> {
         lines.iter().map(to_message).collect()
     }
 
-    /// Whether the user sees this post in the topic.
+    /// Whether this post appears among the topic's messages.
     fn is_shown(&self, post: &PostView) -> bool {
         self.is_readable(post) && !self.is_outsider(post.author.pubkey)
     }
 
-    /// Whether the user may see its words anywhere. A hidden user still sees their own.
+    /// Whether the user may read this post at all, even if only inside a quote.
+    ///
+    /// A community's moderator can hide one post, or a person with all their posts. If that person is the user, the
+    /// export still has their own posts, except those that were hidden one by one.
     fn is_readable(&self, post: &PostView) -> bool {
         let is_hidden = if post.author.pubkey == self.stored.profile.author {
             self.source.hides(post.event.id())
@@ -175,6 +179,7 @@ impl<'a> History<'a> {
         post.deleted_at.is_none() && !is_hidden
     }
 
+    /// Whether this is another person whom the community has not approved. It is false outside a community.
     fn is_outsider(&self, author: AuthorId) -> bool {
         author != self.stored.profile.author && self.source.lacks(author)
     }
@@ -242,7 +247,7 @@ impl<'a> History<'a> {
         }
     }
 
-    /// Returns `None` if only outsiders gave it.
+    /// Builds a reaction without the people whom the community has not approved. Returns `None` if nobody remains.
     fn build_reaction(&self, reaction: &ReactionView) -> Option<Reaction> {
         let by = reaction.by.iter().filter(|it| !self.is_outsider(it.pubkey));
         let by = Vec::from_iter(by.map(|author| self.names.person(author)));
@@ -269,7 +274,10 @@ pub(super) async fn count_posts(stored: &Stored, source: &Source) -> Result<u64,
     Ok(posts)
 }
 
-/// The topics of the store to read. Only the plain topic has the posts of a user who is outside the circle.
+/// Lists the topics of the store that hold the messages of `source`.
+///
+/// A community is read from its circle topic, which only has the posts of approved people. If the user is not approved,
+/// the plain topic is read too, because only that one has the user's own posts.
 pub(super) fn list_holders(source: &Source, me: AuthorId) -> Vec<TopicId> {
     if source.lacks(me) {
         source.topics()

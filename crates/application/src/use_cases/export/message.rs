@@ -1,6 +1,7 @@
-//! A message as the pages and `messages.jsonl` have it.
+//! The exported form of a message, from which both the pages and `messages.jsonl` are written.
 //!
-//! Must never hold the signed event, which keeps the text from before an edit and a copy of a quoted post.
+//! It must never hold the signed event. An event still has the text from before an edit, and the event of a quote has a
+//! copy of the quoted post even after that was deleted.
 
 use std::collections::BTreeMap;
 
@@ -19,7 +20,7 @@ const SECRET_MARKER: &str = "[…]";
 
 #[derive(Serialize)]
 pub(super) struct Message {
-    /// `None` for a first line of a talk whose post has not arrived.
+    /// `None` for a message that was written before its direct message opened, and whose post is not here yet.
     pub(super) id: Option<EventId>,
     #[serde(with = "time")]
     pub(super) at: UnixMs,
@@ -27,6 +28,7 @@ pub(super) struct Message {
     pub(super) text: String,
     /// Whether an invite or a key was removed from the text.
     pub(super) has_secret: bool,
+    /// Whether the thief of a device may have written it.
     pub(super) is_doubtful: bool,
     pub(super) is_pinned: bool,
     #[serde(with = "time_option")]
@@ -129,7 +131,7 @@ impl From<FileView> for File {
     }
 }
 
-/// Where a file and its preview lie, below the topic's folder.
+/// The paths of a file and its preview, relative to the topic's folder. Each is `None` if it was not saved.
 #[derive(Clone, Default, Serialize)]
 pub(super) struct SavedFile {
     pub(super) path: Option<String>,
@@ -157,7 +159,10 @@ impl Names {
         Self { me, contacts }
     }
 
-    /// Anybody can take any name, so strangers and namesakes get the start of their key.
+    /// Names an author by the user's nickname for them, or else by their own name.
+    ///
+    /// Anybody can choose any name. So the start of the key is appended for a stranger, and for a contact who shares
+    /// their name with another.
     pub(super) fn person(&self, author: &AuthorView) -> Person {
         let pubkey = author.pubkey;
         let is_me = pubkey == self.me;

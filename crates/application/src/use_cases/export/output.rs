@@ -1,6 +1,7 @@
-//! Writes into the folder of an export from the blocking pool.
+//! Writes into the folder of an export. The port's methods block, so each call runs on a thread for blocking work.
 //!
-//! A cancelled export ends before its next write. Must never abandon a write: it would race with the removal.
+//! A cancelled export stops before its next write, and always waits for the current one. Otherwise that write could
+//! create a file while the incomplete folder is being removed.
 
 use std::sync::Arc;
 
@@ -34,7 +35,7 @@ impl Output {
         })
     }
 
-    /// The same folder, with a prefix before each name.
+    /// Returns an output that puts `prefix`, such as `01-family/`, before each name.
     pub(super) fn below(&self, prefix: &str) -> Self {
         Self {
             folder: self.folder.clone(),
@@ -72,14 +73,14 @@ impl Output {
             .await
     }
 
-    /// Removes what was not published.
+    /// Closes the folder. If the export was not published, this removes its files.
     pub(super) async fn close(self) -> Result<(), Failure> {
         let dropped = tokio::task::spawn_blocking(move || drop(self));
         dropped.await.map_err(Failure::unexpected)
     }
 }
 
-/// Counts posts as done, whether they were written or left out.
+/// Advances the progress by this many posts, whether they were written or left out.
 pub(super) fn advance(progress: &Progress, posts: usize) {
     let now = progress.get();
     progress.set(now.step, now.total.min(now.done + posts as u64), now.total);

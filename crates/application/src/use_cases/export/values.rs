@@ -17,10 +17,10 @@ use crate::{
 /// The folder for `kv import --files`. No page links to it, so its files keep their names.
 const FILES_FOLDER: &str = "values";
 
-/// The prefix of kukuri's own keys, also of those that only a later version knows.
+/// The prefix of the keys that kukuri uses itself. All are left out, including those that a later version has written.
 const OWN_PREFIX: &str = ".kukuri/";
 
-/// Entries that are read at once.
+/// The most entries that are read at once.
 const BATCH_ENTRIES: u32 = 200;
 
 pub(super) async fn write(
@@ -54,7 +54,7 @@ pub(super) async fn write(
                 continue;
             }
             if let Some(file) = &entry.file {
-                // An import refuses all lines if one lacks its file.
+                // Leave out an entry whose file is not exported. `kv import` would refuse all lines because of it.
                 if attachments::check(library, file, output, counts)
                     .await?
                     .is_none()
