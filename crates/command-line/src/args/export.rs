@@ -16,11 +16,11 @@ pub(super) const USAGE: &str =
 pub(super) const EXPORT_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "Open index.html in the folder; it needs neither kukuri nor a network. Deleted, hidden and disappearing\n\
-         messages are left out, and so are invites and keys. The folder is not encrypted. kukuri cannot restore\n\
-         messages from it: for that, use `kukuri backup`.",
+         messages are left out, and so are invites and keys. Messages of people whom you have muted are included.\n\
+         The folder is not encrypted. kukuri cannot restore messages from it: for that, use `kukuri backup`.",
         "フォルダーの index.html を開いてください。kukuri もネットワークも要りません。削除済みや非表示のメッセージ、\n\
-         消えるメッセージ、招待、鍵は含めません。フォルダーは暗号化されません。ここからメッセージを復元することは\n\
-         できないので、復元に備えるには `kukuri backup` を使ってください。",
+         消えるメッセージ、招待、鍵は含めません。ミュートした人のメッセージは含めます。フォルダーは暗号化されません。\n\
+         ここからメッセージを復元することはできないので、復元に備えるには `kukuri backup` を使ってください。",
     ),
     Examples(&[
         "kukuri export lobby lobby-pages",

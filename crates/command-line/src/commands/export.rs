@@ -99,8 +99,8 @@ fn report(console: Console, export: &ExportView) -> Result<(), Failure> {
     }
     if export.missing_files > 0 {
         console.remark(&say!(
-            "To fetch the missing files for another export: kukuri file keep TOPIC",
-            "足りないファイルを取得してからやり直すには: kukuri file keep TOPIC"
+            "To fetch the missing files for another export (unmute any muted sender first): kukuri file keep TOPIC",
+            "足りないファイルを取得してからやり直すには（送った人をミュートしていれば、先に解除してください）: kukuri file keep TOPIC"
         ));
     }
     Ok(())
