@@ -4,7 +4,7 @@
 //!
 //! | type | answers | example |
 //! |---|---|---|
-//! | [`Problem`] | why a request was not done; its [`Remedy`] says what to do | the ticket has ended |
+//! | [`Problem`] | why a request was not done; its [`Remedy`] says what to do | the invite has expired |
 //! | [`Failure`](failure::Failure) | the error of a request: a problem with its code, causes and English text, which a program of another version can show too | |
 //! | [`Reason`](crate::ports::Reason) | how one attempt on the network ended; adapters make it, and nobody has to act on it | no answer within 5 s |
 //! | [`Finding`](findings::Finding) | what one check of `doctor` saw, good or bad | the port is free |

@@ -8,7 +8,7 @@
 //!
 //! Its methods are generated from the table in `request`, and each calls a use case. They return plain data, and must
 //! never hand out a port, an engine handle or a closure. A method that reaches a use case returns a boxed future
-//! ([`Pending`]), or each crate that awaits it would compile that use case again.
+//! ([`Pending`]). Otherwise each crate that awaits it would compile that use case again.
 
 mod browser_requests;
 mod composed;
@@ -117,6 +117,7 @@ pub struct Client {
     scope: Scope,
 }
 
+/// How a client reaches its profile.
 #[derive(Clone)]
 enum Way {
     /// The profile is open in this process.
@@ -149,7 +150,8 @@ impl Client {
         self.scope
     }
 
-    /// A weak handle to a node in this process. That of any other client never upgrades.
+    /// Returns a weak handle to the node in this process. If the node runs elsewhere or not at all, upgrading the
+    /// handle always gives `None`.
     pub fn downgrade(&self) -> WeakClient {
         match &self.way {
             Way::Local(Local::Running(node)) => WeakClient(Arc::downgrade(node)),
@@ -165,11 +167,11 @@ impl Client {
         }
     }
 
-    /// Checks that a front end may write so many more bytes into the profile's folder. Only a node in this
-    /// process can tell.
+    /// Checks that a front end may write `bytes` more into the profile's folder. The check needs a node in this
+    /// process, and otherwise always passes.
     ///
     /// # Errors
-    /// [`Code::DiskFull`] if they would take from the disk's reserve.
+    /// [`Code::DiskFull`] if less free disk space than the configured minimum would be left.
     pub fn check_disk(&self, bytes: u64) -> Pending<'_, ()> {
         Box::pin(async move {
             let node = match &self.way {
@@ -195,6 +197,8 @@ impl Client {
         let running = Running::start(engine, ports, profile, services, tasks);
         let browsers = running.stored.browsers.clone();
         let client = Local::Running(Arc::new(running)).client();
+        // The service for browsers sends push notifications, and so needs the client's alerts. A use case may not
+        // depend on the client, so it gets a closure that subscribes to them.
         if let Some(browsers) = browsers {
             let client = client.clone();
             let run = browsers.run(move || {
@@ -206,8 +210,10 @@ impl Client {
         client
     }
 
-    /// A client of a profile whose node does not run: it reads, and records what the next node is
-    /// to do, as far as the database is open for writing.
+    /// Returns a client for a profile whose node does not run.
+    ///
+    /// It reads from the database. If that is open for writing, it also records changes, such as a join, which the node
+    /// carries out at its next start.
     pub fn offline(
         store: Arc<dyn EventStore>,
         book: Arc<dyn TopicBook>,
@@ -273,7 +279,7 @@ impl Client {
         self.profile().author
     }
 
-    /// This node's endpoint.
+    /// This node's endpoint id.
     pub fn peer_id(&self) -> PeerId {
         self.profile().peer_id
     }
@@ -286,7 +292,8 @@ impl Client {
         }
     }
 
-    /// Gives a node in this process up to two seconds to upload what waits for its mailboxes. Call it before stopping.
+    /// Gives a node in this process up to two seconds to upload pending messages to its mailboxes, the Nostr relays
+    /// that store them for offline members. Call it before stopping.
     pub fn flush_mailboxes(&self) -> BoxFuture<'_, ()> {
         Box::pin(async move {
             if let Way::Local(Local::Running(node)) = &self.way {

@@ -1,7 +1,7 @@
 //! The application layer of kukuri: everything that it does, independent of how data is stored and sent.
 //!
-//! The command line, the desktop app and the web server all use it through [`Client`]. It has five *floors*, each of
-//! which knows only those below it:
+//! The command line, the desktop app and the web server all use it through [`Client`]. It has five layers, called
+//! *floors*, each of which depends only on those below it:
 //!
 //! | floor | what it has |
 //! |---|---|
@@ -11,8 +11,8 @@
 //! | [`views`] | the plain data that requests return, for screens and for JSON |
 //! | [`catalogue`] | every error and finding, in English and Japanese |
 //!
-//! This crate must never know an adapter: no SQL, no QUIC, no file, no keyring. No use case may announce an event
-//! before the store has committed it.
+//! This crate must never depend on an adapter, so it has no SQL, QUIC, file access or keyring. No use case may show,
+//! send or acknowledge an event before the store has committed it.
 
 pub mod catalogue;
 pub mod client;

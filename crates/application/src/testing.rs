@@ -3,7 +3,7 @@
 //! It re-exports the fakes of `kukuri-ports`, and adds those of the ports that the use cases define. A *contract* is a
 //! suite of assertions that runs on both a fake and the real adapter, so that the two cannot drift apart.
 //!
-//! An ordinary command must never reach this module. It is compiled only with the feature `testing`.
+//! The shipped programs must never use this module. It is compiled only with the feature `testing`.
 
 pub mod browsers;
 pub mod contract_probe;

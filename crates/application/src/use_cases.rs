@@ -9,15 +9,16 @@
 //! | layer | modules |
 //! |---|---|
 //! | subjects | [`posts`], [`topics`], [`members`] and others, and the `requests` of each service |
-//! | shared reads | [`topic_views`], [`delivery`], over [`scope`], over the `views` of each service, over [`lookup`] |
+//! | shared reads | [`topic_views`] and [`delivery`]; then [`scope`]; each service's `views`; and [`lookup`] |
 //! | context | [`context`], which holds the services |
 //! | services | [`files`], [`talks`], [`recovery`] and others, without their `requests` and `views` |
 //!
-//! A service must not know `context`, which holds it. So its methods on the context's types are in two modules of their
-//! own: `requests` does what the user asks, and `views` adds what the service knows to other subjects' answers. A port
-//! that only one use case needs is defined beside that use case.
+//! `context` holds the services, so a service must not import it in turn. Yet each service needs methods on the
+//! context's types. Those are therefore in two submodules that belong to higher layers: `requests` does what the user
+//! asks, and `views` adds the service's data to the answers of other subjects, such as a topic's view. A port that only
+//! one use case needs is defined beside that use case.
 //!
-//! The use cases must never know the client. Their modules form no cycle, by imports or by calls of the context's
+//! The use cases must never depend on `client`. Their modules form no cycle, by imports or by calls of the context's
 //! methods.
 
 pub mod backup;

@@ -8,8 +8,10 @@
 //! adapter, nor a secret, unless it exists to hand one over, as [`TicketView`] does.
 //!
 //! The fields use the code's names (see `docs/glossary.md`): a *talk* is a direct message, a *ticket* is an invite, and
-//! an *entry* is a key with its value. In a moderated topic, a *host* is the founder or a moderator, and the *circle*
-//! is the hosts and the people whom they have approved.
+//! an *entry* is a key with its value. In a moderated topic, the *founder* is the person whose moderation the user
+//! follows, a *host* is the founder or a moderator, and the *circle* is the hosts and the people whom they have
+//! approved. A private topic is *recreated* when its owner replaces it with a new one, because a thief has the key that
+//! controls it. In the comments, "here" means on this device, and an "own" post is one of the user's.
 
 mod alerts;
 mod backups;
@@ -124,7 +126,7 @@ pub use topics::{LeavePreview, LeftTopicView, LimitsView, LinkPreview, NamedTopi
 )]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum TopicEvent {
-    /// A post was committed here.
+    /// A post was stored on this device.
     Post {
         /// The post.
         #[serde(flatten)]
@@ -140,10 +142,10 @@ pub enum TopicEvent {
     },
     /// An author has published a new name or description.
     Profile {
-        /// Who, with the name that they have now.
+        /// The author, with the name that they have now.
         author: AuthorView,
     },
-    /// A write to the key-value store was committed here, and is now the current one of its key.
+    /// A write to the key-value store was stored on this device, and is now the current one of its key.
     Entry {
         /// The write.
         #[serde(flatten)]
@@ -188,7 +190,7 @@ pub enum TopicEvent {
         /// The new state.
         state: ConnectionState,
     },
-    /// History was fetched from a member.
+    /// Events that this device had missed were fetched from a member.
     #[serde(rename = "sync")]
     Fetched {
         /// From whom.
@@ -210,9 +212,9 @@ pub enum TopicEvent {
         /// Since when and why; `None` when it works.
         stalled: Option<StalledView>,
     },
-    /// The topic or the inbox was read further, here or on another device of this person.
+    /// The user has read more of the topic or the inbox, here or on another of their devices.
     Read,
-    /// Somebody has joined a private topic, was named admin, or is no longer in it.
+    /// Somebody has joined a private topic, was named admin, or is no longer a member.
     Member {
         /// The member.
         author: AuthorView,
@@ -224,8 +226,8 @@ pub enum TopicEvent {
         /// The sender.
         author: AuthorView,
     },
-    /// A member's restored device refuses this one, because its log does not have it. If that lasts, a new invite is
-    /// needed.
+    /// A member's device refuses this one. It was restored from a backup, and its membership log does not list this
+    /// device. If that lasts, the user needs a new invite.
     UnknownTo {
         /// Whose device it is.
         author: AuthorView,
@@ -235,7 +237,8 @@ pub enum TopicEvent {
         /// The new standing.
         standing: Standing,
     },
-    /// More of a file is here, or something else about it has changed. At most five a second for each file.
+    /// More of a file is here, or something else about it has changed. It is sent at most five times a second for each
+    /// file.
     File {
         /// Its state now.
         file: FileProgress,
@@ -245,14 +248,14 @@ pub enum TopicEvent {
         /// Its state.
         operation: OperationView,
     },
-    /// The founder, the founder's page or the moderators' decisions have changed, and with them which posts are shown.
-    /// Or a founder has approved the user. Only sent with the scope `Circle`.
+    /// The founder, the topic's description or pins, or the moderators' decisions have changed, and with them which
+    /// posts are shown. Or a founder has approved the user. Only sent with the scope `Circle`.
     Community,
     /// The unapproved people of a moderated topic, or their posts, may have changed. Only sent with the scope `Circle`.
     Newcomers,
     /// The topic was joined.
     TopicJoined,
-    /// The topic was left; nothing follows.
+    /// The user has left the topic. This is its last event.
     TopicLeft,
     /// The subscriber should read everything again. It was too slow and missed events, or posts have appeared or
     /// disappeared because their author was let in or removed.
@@ -269,7 +272,7 @@ pub struct NodeEvent {
     /// The id of that topic.
     #[serde(default)]
     pub topic_id: Option<TopicId>,
-    /// What has changed, if the event is a `read` without a topic. Earlier releases do not send it.
+    /// Which data to read again, if the event is a `read` without a topic. A node of an older version does not send it.
     #[serde(
         default,
         skip_serializing_if = "Option::is_none",
@@ -277,7 +280,7 @@ pub struct NodeEvent {
     )]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub changed: Option<Changed>,
-    /// What.
+    /// What happened.
     #[serde(flatten)]
     pub event: TopicEvent,
 }
@@ -303,8 +306,8 @@ impl NodeEvent {
         }
     }
 
-    /// An event that says what to read again, such as the preferences. It has the type `read`, because released clients
-    /// fail on an unknown type.
+    /// An event that says what to read again, such as the preferences. It has the type `read`, because the clients of
+    /// released versions fail on an unknown type.
     pub fn changed(changed: Changed) -> Self {
         Self {
             changed: Some(changed),
@@ -373,7 +376,8 @@ pub struct PostView {
     #[serde(default, with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub deleted_at: Option<UnixMs>,
-    /// Whether this device has erased it after its deletion. Its event then has no content, and does not verify.
+    /// Whether this device has erased it after its deletion. Its event then has no content, so the signature no longer
+    /// verifies.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_erased: bool,
@@ -408,11 +412,12 @@ pub struct PostView {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<String>>", optional))]
     pub external_files: Vec<String>,
-    /// The post that it replies to. A `post` event does not have it.
+    /// The post that it replies to. A subscription's `post` event never has this field.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub parent: Option<ParentView>,
-    /// How many people have it, if it was written on this device. A `post` event does not have it.
+    /// How many people have received it, if it was written on this device. A subscription's `post` event never has this
+    /// field.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub delivery: Option<DeliveryView>,
@@ -424,17 +429,21 @@ pub struct PostView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub hidden_by: Option<AuthorView>,
-    /// The topic in which it was written, if that is one that this topic has replaced. Such a post can only be read.
+    /// The earlier topic in which it was written, if the present topic has replaced that one. Such a post can only be
+    /// read.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub earlier_topic_id: Option<TopicId>,
-    /// Whether this device wrote it in a replaced topic, and nobody has confirmed it. It is no longer sent.
+    /// Whether this device wrote it in a topic that has since been replaced, and nobody has confirmed it. The node no
+    /// longer tries to deliver it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_undelivered: bool,
-    /// Whether a thief may have written or edited it. Its author is an owner who has recreated the topic after a theft,
-    /// and it arrived after she reported that. Never show it as the reader's own. A `post` event does not have this
-    /// field.
+    /// Whether a thief may have written or edited it.
+    ///
+    /// A stolen device signs in its user's name. This is set if the author is an owner who has recreated the topic
+    /// after a theft, and the post arrived after they reported that. Never show it as the reader's own. A
+    /// subscription's `post` event never has this field.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_doubtful: bool,
@@ -448,13 +457,13 @@ pub struct ParentView {
     pub state: ParentState,
     /// Its author; `None` if it is missing or they are muted.
     pub author: Option<AuthorView>,
-    /// The start of its present text, on one line. Empty unless it is here.
+    /// The start of its present text, on one line. Empty unless `state` is `here`.
     pub line: String,
     /// The kinds of its files, if it has no text. `line` then names the first of them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<MediaKind>>", optional))]
     pub files: Vec<MediaKind>,
-    /// When it disappears, and this line with it.
+    /// When it expires. The reply must then stop showing `line`.
     #[serde(
         default,
         with = "json::time_option",
@@ -469,7 +478,7 @@ pub struct ParentView {
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum ParentState {
-    /// It can.
+    /// This device has it, and it can be shown.
     Here,
     /// This device does not have it.
     Missing,
@@ -479,13 +488,14 @@ pub enum ParentState {
     Muted,
 }
 
-/// The year 9999. An author may sign a later end, which JSON could not hold as a time.
+/// The latest expiry that a view reports, in the year 9999. An author may sign a later one, which the JSON format of
+/// times cannot express.
 const LATEST_END: UnixMs = UnixMs(253_370_764_800_000);
 
-/// Most characters of a line that stands for a post.
+/// The maximum length of a post's one-line summary, in characters.
 const LINE_CHARS_MAX: usize = 200;
 
-/// The start of a text, with each run of white space and control characters as one space.
+/// Returns the start of a text, with each run of white space and control characters replaced by one space.
 pub(crate) fn one_line(text: &str) -> String {
     let words = text.split(|c: char| c.is_whitespace() || c.is_control());
     let words = words.filter(|word| !word.is_empty());
@@ -499,7 +509,7 @@ pub(crate) fn one_line(text: &str) -> String {
 pub struct QuoteView {
     /// The id of the quoted post.
     pub id: EventId,
-    /// What the author of the quote says about it; empty if they only show it again.
+    /// What the author of the quote says about it; empty for a repost, which adds no text.
     pub words: String,
     /// The topic from which it comes, if that is another one.
     pub from: Option<TopicName>,
@@ -592,7 +602,7 @@ impl PostView {
         one_line(self.shown().words())
     }
 
-    /// The kinds of the files that [`Self::line`] stands for. Empty if that is a text.
+    /// The kinds of the post's files, if it has no text, so that [`Self::line`] describes a file. Otherwise empty.
     pub fn kinds_without_text(&self) -> Vec<MediaKind> {
         let shown = self.shown();
         let files = shown.files.iter().filter(|_| shown.text().is_empty());
@@ -608,8 +618,8 @@ impl PostView {
             .unwrap_or(self)
     }
 
-    /// Its text; without one, the description or the name of its first file, or else the URL of one on another
-    /// server.
+    /// Its text. A post without text gives the description or name of its first file instead, or else the URL of its
+    /// first file on another server.
     pub fn words(&self) -> &str {
         match (self.text(), self.files.first()) {
             ("", Some(file)) => file.alt.as_deref().unwrap_or(&file.name),
@@ -715,7 +725,7 @@ pub struct RepliesView {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ReactionView {
-    /// The sign or word; `+` for approval.
+    /// The emoji or word. `+` means a like.
     pub content: String,
     /// By how many authors.
     pub count: u32,
@@ -769,7 +779,7 @@ pub struct FoundView {
     /// The post.
     #[serde(flatten)]
     pub post: PostView,
-    /// The parts of its text that match, in characters: begin, and end exclusive.
+    /// The ranges of its text that match, counted in characters. The end of each is exclusive.
     #[serde(with = "json::ranges")]
     #[cfg_attr(feature = "typescript", ts(type = "[number, number][]"))]
     pub matches: Vec<Range<usize>>,
@@ -800,12 +810,12 @@ pub struct PeerView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub search_ms: Option<u64>,
-    /// Topics that are shared with it.
+    /// The topics in which it is connected to this node.
     pub topics: Vec<TopicName>,
     /// The ids of those topics, in the same order.
     #[serde(default)]
     pub topic_ids: Vec<TopicId>,
-    /// Since when.
+    /// When it became connected.
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub connected_at: UnixMs,
@@ -817,11 +827,11 @@ pub struct PeerView {
 pub struct OutOfStepView {
     /// Its endpoint.
     pub peer: PeerId,
-    /// Who runs it, where it has proved that. Only the terminal reads it.
+    /// The person whose device it is, if it has proved that. Only the command line uses this field.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(skip))]
     pub author: Option<AuthorView>,
-    /// When a comparison last found the same set.
+    /// When a comparison last found that both devices had the same events.
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub last: UnixMs,
@@ -833,15 +843,15 @@ pub struct OutOfStepView {
 pub struct InStepView {
     /// Its endpoint.
     pub peer: PeerId,
-    /// Who runs it, where it has proved that. Only the terminal reads it.
+    /// The person whose device it is, if it has proved that. Only the command line uses this field.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(skip))]
     pub author: Option<AuthorView>,
-    /// Since when, without a difference seen in between.
+    /// Since when every comparison has found the same events.
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub since: UnixMs,
-    /// Seen last at this time.
+    /// When a comparison last found that.
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub last: UnixMs,
@@ -859,7 +869,8 @@ pub struct TopicView {
     pub visibility: Visibility,
     /// The number of a private topic's present epoch, the period in which its members use one secret.
     pub epoch: Epoch,
-    /// Whether this device belongs to it; `None` in a public topic, and while no node is running.
+    /// Whether this device is a member of the private topic, waits to be let in, or is out; `None` in a public topic,
+    /// and while no node is running.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub standing: Option<Standing>,
@@ -875,7 +886,8 @@ pub struct TopicView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub replaces: Option<Box<ReplacesView>>,
-    /// Its mailbox; absent if this device uses no relay for it, and nobody proposes one.
+    /// Its mailbox, the Nostr relays at which messages wait for offline members. Absent if this device uses no relay
+    /// for it, and nobody proposes one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub mailbox: Option<Box<MailboxView>>,
@@ -887,7 +899,7 @@ pub struct TopicView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub timer_change: Option<Box<TimerView>>,
-    /// Messages of this device that disappeared before every member had confirmed them. Absent if there are none.
+    /// How many messages from this device disappeared before every member had confirmed them. Absent if there are none.
     #[serde(default, skip_serializing_if = "is_zero")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<u64>", optional))]
     pub expired_unconfirmed: u64,
@@ -912,7 +924,7 @@ pub struct TopicView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub notify: Option<NotifyLevel>,
-    /// The newest post that is not deleted. Only in `topic.list`, and not for a public topic.
+    /// The newest post that is not deleted. Only the request `topic.list` fills it, and only for a private topic.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub last_post: Option<Box<PostView>>,
@@ -924,12 +936,12 @@ pub struct TopicView {
     pub posts: u64,
     /// Posts of others that have arrived since the topic was last read, and are not deleted.
     pub unread: u64,
-    /// How many of those are late: they lie before a post that was read. Absent if none is.
+    /// How many of the unread posts arrived late, and so sort before a post that was already read. Absent if none did.
     #[serde(default, skip_serializing_if = "is_zero")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<u64>", optional))]
     pub late: u64,
-    /// Own posts, edits, reactions and deletions that are dated in the future, and that no member has. `resend`
-    /// sends them again. Absent if there are none.
+    /// How many of the user's posts, edits, reactions and deletions are dated in the future by a wrong clock, and have
+    /// reached no member. The request `resend` sends them again with the present time. Absent if there are none.
     #[serde(default, skip_serializing_if = "is_zero")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<u64>", optional))]
     pub dated_ahead: u64,
@@ -937,30 +949,31 @@ pub struct TopicView {
     #[serde(with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub last_post_at: Option<UnixMs>,
-    /// Earlier events were dropped for lack of room. `None` while the whole history is kept.
+    /// The time before which this device has dropped events for lack of space. `None` while the whole history is kept.
     #[serde(default, with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub complete_since: Option<UnixMs>,
-    /// About how much room the events take.
+    /// The approximate disk space that the events take.
     #[serde(default)]
     pub stored_bytes: u64,
-    /// The part of `stored_bytes` that is kept from before `complete_since`.
+    /// The part of `stored_bytes` that is taken by events from before `complete_since` which were kept all the same.
     #[serde(default)]
     pub spared_bytes: u64,
     /// The part of `stored_bytes` that the current entries, the profiles and the membership log take.
     #[serde(default)]
     pub current_bytes: u64,
-    /// The most that the rest, the recent events, may take; `None` for no ceiling.
+    /// The quota for the recent events, which are `stored_bytes` without the two parts above. `None` if there is none.
     #[serde(default)]
     pub ceiling_bytes: Option<u64>,
     /// A hash of the topic's events, as last sent to the neighbours for comparison. `None` until one was sent.
     pub fingerprint: Option<String>,
-    /// How many members are known to hold the same set now; `None` while no node is running.
+    /// How many members are known to have the same events as this device now; `None` while no node is running.
     pub complete_with: Option<u64>,
-    /// The devices that are known to hold the same set now, sorted by id.
+    /// The devices that are known to have the same events as this one now, sorted by id.
     #[serde(default)]
     pub in_step: Vec<InStepView>,
-    /// The other members whose set was the same as this one since the node started. Absent if there are none.
+    /// The devices that had the same events as this one at some time since the node started, but are not known to now.
+    /// Absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(
         feature = "typescript",
@@ -974,12 +987,12 @@ pub struct TopicView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub limits: Option<LimitsView>,
-    /// What its members say about this machine's clock.
+    /// How this machine's clock compares with the clocks of the topic's members.
     #[serde(default)]
     pub clock: ClockView,
     /// Counts of the events that were received, stored and refused.
     pub counters: Counters,
-    /// How fast posts arrive, and what waits; nothing while no node is running.
+    /// How fast posts arrive, and how much work is queued. Empty while no node is running.
     #[serde(default)]
     pub flow: FlowView,
 }
@@ -996,9 +1009,9 @@ pub struct StatusView {
     pub version: String,
     /// Name of the profile.
     pub profile: String,
-    /// The author.
+    /// The user.
     pub author: AuthorView,
-    /// The endpoint.
+    /// This node's endpoint id.
     pub peer_id: PeerId,
     /// Where the secrets are.
     pub key_store: KeyStore,
@@ -1016,14 +1029,14 @@ pub struct StatusView {
     pub topics: Vec<TopicView>,
     /// The ways of finding members.
     pub discovery: DiscoveryView,
-    /// What is known about this machine's clock, by the topic in which most members told their time.
+    /// What is known about this machine's clock, from the topic in which the most members have reported their time.
     #[serde(default)]
     pub clock: ClockView,
-    /// Another process that uses the keys of this profile, if one was seen: its folder was copied, and
-    /// both run.
+    /// Another process that uses the keys of this profile, if one was seen. That happens when the profile's folder was
+    /// copied, and both copies run.
     #[serde(default)]
     pub other_copy: Option<OtherCopyView>,
-    /// What the connections carried.
+    /// The amount of data that the connections have carried.
     #[serde(default)]
     pub traffic: TrafficView,
     /// The memory and processor time that the node uses.

@@ -45,8 +45,9 @@ impl Conclusion {
     /// Picks, of all that was found, the cause that has to be mended first.
     pub fn of(found: impl IntoIterator<Item = Diagnosis>) -> Self {
         let mut found: Vec<Diagnosis> = found.into_iter().collect();
-        // These two explain why the DHT is silent, so `Dht` is dropped beside them. They cannot simply rank before it,
-        // because they would then also hide the causes that rank in between.
+        // A network without UDP (`RelayOnly`) or without IPv4 (`OnlyIpv6`) explains why the DHT is silent, so drop
+        // `Dht` if either was found. They cannot simply rank before it, because they would then also hide the causes
+        // that rank in between.
         let explains_dht = |it: &Diagnosis| matches!(it.cause, Cause::RelayOnly | Cause::OnlyIpv6);
         if found.iter().any(explains_dht) {
             found.retain(|found| found.cause != Cause::Dht);
@@ -86,14 +87,14 @@ impl From<Option<Diagnosis>> for Conclusion {
 pub struct Diagnosis {
     /// What does not work.
     pub cause: Cause,
-    /// The remedy of the failure that a check met. It replaces that of the cause.
+    /// The remedy of the specific error that a check ran into. It is shown in place of the cause's general remedy.
     #[serde(default, deserialize_with = "kukuri_protocol::json::known")]
     #[cfg_attr(feature = "typescript", ts(type = "{ kind: string } | null"))]
     pub advice: Option<Box<Remedy>>,
 }
 
 impl Diagnosis {
-    /// The advice, or else this remedy of the cause.
+    /// The text of `advice` if there is one. Otherwise the cause's remedy, in the form that `of_cause` returns.
     fn remedy(&self, of_cause: fn(Cause) -> Words) -> Words {
         let advice = self.advice.as_deref();
         advice.map_or_else(|| of_cause(self.cause), Remedy::words)
@@ -172,7 +173,7 @@ causes! {
     /// The clock is behind: what others write comes late.
     ClockBehind = "clock_behind",
 
-    /// The name server answers falsely.
+    /// The DNS server gives an address for a name that does not exist.
     FalseNames = "false_names",
     /// The proxy does not open a tunnel to a relay.
     Proxy = "proxy",
@@ -191,7 +192,7 @@ causes! {
 
     /// Somebody removed this device from a private topic.
     Removed = "removed",
-    /// The invite to a private topic has ended.
+    /// The invite to a private topic has expired.
     InviteEnded = "invite_ended",
     /// The invite was withdrawn.
     InviteWithdrawn = "invite_withdrawn",
@@ -199,9 +200,10 @@ causes! {
     InviteUsed = "invite_used",
     /// This device does not belong to a private topic.
     NotInTopic = "not_in_topic",
-    /// A member's restored device refuses this one, because its log does not have it.
+    /// A member's device refuses this one. It was restored from a backup, and its membership log does not list this
+    /// device.
     UnknownToMember = "unknown_to_member",
-    /// Members have another secret of a private topic than this device.
+    /// The members of a private topic encrypt with another secret than this device does.
     OtherSecret = "other_secret",
     /// This device belongs to a private topic, and lacks its secret.
     NoSecretYet = "no_secret_yet",
@@ -231,7 +233,8 @@ causes! {
     SearchTimedOut = "search_timed_out",
     /// Members were found, and have published no address.
     NoAddress = "no_address",
-    /// The LAN has nodes of kukuri, and none of them shows the topic.
+    /// The LAN has nodes of kukuri, and none of them advertises the topic. Its name may be mistyped, or a clock may be
+    /// wrong.
     NameOrClock = "name_or_clock",
     /// Every way of finding members is switched off.
     AllOff = "all_off",
@@ -239,12 +242,12 @@ causes! {
     /// A check of `doctor` did not end.
     CheckHangs = "check_hangs",
 
-    /// A device was removed, and its checklist has open steps.
+    /// One of the user's devices was removed, and the checklist for shutting it out has open steps.
     LostDevice = "lost_device",
 
     /// Browsers are signed in, and their port cannot be opened.
     WebClosed = "web_closed",
-    /// The certificate for browsers has ended.
+    /// The certificate for browsers has expired.
     WebCertificate = "web_certificate",
     /// The public address for browsers does not lead to this node.
     WebPublicUrl = "web_public_url",
@@ -253,14 +256,14 @@ causes! {
     /// The host of the web app lacks a file, or has a version that does not fit.
     WebApp = "web_app",
 
-    /// Browsers want notifications, and push services are given no contact.
+    /// Browsers want notifications, and no contact address is configured for push services.
     PushContact = "push_contact",
     /// A push service did not take the last notification of a browser.
     PushFailed = "push_failed",
 
-    /// The clock is wrong by less than what others refuse.
+    /// The clock is wrong, but not by so much that others refuse this device's events.
     ClockOff = "clock_off",
-    /// Own posts are dated in the future, and no member has them.
+    /// Some of the user's posts are dated in the future, and no member has them.
     DatedAhead = "dated_ahead",
     /// The DHT needs more time than it gets.
     TimeLimit = "time_limit",
@@ -272,7 +275,7 @@ causes! {
     ClocksDiffer = "clocks_differ",
     /// The clock of a member is wrong.
     ClockOfMember = "clock_of_member",
-    /// No member has answered since this device was restored from a backup, or entered with the owner key's file.
+    /// No member has answered since this device was restored from a backup, or joined with an owner key from a file.
     Unanswered = "unanswered",
     /// A private topic has other members, and none of them is online.
     MembersOffline = "members_offline",

@@ -40,16 +40,17 @@ pub struct Failure {
     /// The remedy in English, or a hint that only the terminal has.
     #[serde(default)]
     pub hint: Option<String>,
-    /// The message in every language, if it is no problem of the catalogue. It never leaves the process.
+    /// The message in every language, for a failure that was not made from a `Problem`. It is not serialised.
     #[serde(skip)]
     pub words: Option<Box<Words>>,
-    /// The hint in every language, if it is no remedy of the catalogue. It never leaves the process either.
+    /// The hint in every language, if it was not made from a `Remedy`. It is not serialised either.
     #[serde(skip)]
     pub hint_words: Option<Box<Words>>,
-    /// The message as data. `None` if only the terminal has it, or if its kind is unknown.
+    /// The problem from which the message was made. `None` if there is none, or if it came from a newer version and is
+    /// unknown to this one.
     #[serde(default, deserialize_with = "kukuri_protocol::json::known")]
     pub problem: Option<Box<Problem>>,
-    /// The hint as data. `None` if only the terminal has it, or if its kind is unknown.
+    /// The remedy from which the hint was made. `None` if there is none, or if it is unknown to this version.
     #[serde(default, deserialize_with = "kukuri_protocol::json::known")]
     pub remedy: Option<Box<Remedy>>,
 }
@@ -71,7 +72,8 @@ impl From<Problem> for Failure {
 }
 
 impl Failure {
-    /// A failure that only the terminal has, such as a wrong argument. Others start from a [`Problem`].
+    /// Makes a failure that only the command line reports, such as a wrong argument. All others are made from a
+    /// [`Problem`].
     pub fn new(code: Code, message: Words) -> Self {
         Self {
             code,
@@ -85,7 +87,7 @@ impl Failure {
         }
     }
 
-    /// The failure of a problem, with the causes of `error` before the problem's note.
+    /// Makes the failure for a problem. Its details list the causes of `error`, and then the problem's note.
     pub fn caused(problem: impl Into<Problem>, error: &dyn StdError) -> Self {
         let mut failure = Self::from(problem.into());
         let note = std::mem::take(&mut failure.details);
@@ -94,7 +96,7 @@ impl Failure {
         failure
     }
 
-    /// A failure that only a defect explains.
+    /// Makes the failure for something that can happen only through a bug.
     pub fn unexpected(cause: impl fmt::Display) -> Self {
         let cause = cause.to_string();
         NodeProblem::Defect { cause }.into()
@@ -124,7 +126,8 @@ impl Failure {
         self
     }
 
-    /// The message in every language. A failure from another version may have only its code's meaning.
+    /// The message in every language. If the failure came from another version and its problem is unknown, this is the
+    /// general sentence for its code.
     pub fn heading(&self) -> Words {
         match (&self.problem, &self.words) {
             (Some(problem), _) => problem.words(),
@@ -150,7 +153,7 @@ impl Failure {
         self
     }
 
-    /// Adds the causes of an error, outermost first, unless the message or another line says them.
+    /// Adds the causes of an error, outermost first, except those that the message or the details already contain.
     pub fn causes(mut self, error: &dyn StdError) -> Self {
         let mut cause = error.source();
         while let Some(error) = cause {

@@ -30,7 +30,7 @@ pub enum Finding {
     },
     /// No node runs for this profile.
     NoNode,
-    /// No node runs, and the last one did not end in order.
+    /// No node runs, and the last one did not shut down cleanly.
     NodeKilled,
     /// A node is coming up.
     NodeStarts,
@@ -56,7 +56,7 @@ pub enum Finding {
     BackupFailed {
         /// Why.
         why: Words,
-        /// The days without a backup, from a week on.
+        /// The number of days without a backup, if that is a week or more.
         #[cfg_attr(feature = "typescript", ts(type = "number | null"))]
         days: Option<u64>,
     },
@@ -105,19 +105,19 @@ pub enum Finding {
     DatabaseSound {
         /// Its size.
         size: String,
-        /// The topic that takes most of it, if it has a ceiling.
+        /// The topic that takes the most space, if topics have a quota.
         largest: Option<TopicRoom>,
     },
-    /// The database opens, and looking through all of it took too long.
+    /// The database opens, but checking all of it for damage took too long.
     DatabaseOpens {
         /// Its size.
         size: String,
-        /// How long it was looked through.
+        /// How long the check ran, in seconds.
         secs: u64,
     },
-    /// The locks of the profile's file system do not reach other machines.
+    /// The profile is on a network file system whose locks other machines do not see.
     LocalLocks {
-        /// Its type, and the option that makes it so.
+        /// The type of the file system, and the mount option that keeps its locks local.
         file_system: String,
     },
     /// Root uses another user's profile.
@@ -125,43 +125,43 @@ pub enum Finding {
 
     /// There is enough disk space for files.
     FilesFit {
-        /// What they take.
+        /// The space that they take.
         size: String,
-        /// Their ceiling, if they have one.
+        /// The quota for files, if there is one.
         most: Option<String>,
     },
-    /// Own, kept and private files are about to fill the ceiling, or have.
+    /// The user's own files, those marked as kept, and those of private topics have filled the quota, or nearly so.
     FilesAtCeiling {
-        /// What files take.
+        /// The space that all files take.
         size: String,
-        /// Their ceiling.
+        /// The quota for files.
         most: String,
-        /// What the user's own take.
+        /// The space that the user's own files take.
         #[serde(default)]
         own: String,
-        /// What the kept ones take.
+        /// The space that the kept files take.
         #[serde(default)]
         kept: String,
-        /// What the others of private topics take.
+        /// The space that the other files of private topics take.
         #[serde(default)]
         private: String,
     },
     /// Files that may be on no other device will soon be evicted.
     LastCopiesAtRisk {
-        /// What all files take.
+        /// The space that all files take.
         size: String,
-        /// Their ceiling.
+        /// The quota for files.
         most: String,
         /// The size of the files whose author has no device left in the topic.
         last: String,
     },
     /// The disk has too little room to fetch files.
     FilesDiskLow {
-        /// What files take.
+        /// The space that all files take.
         size: String,
         /// The free room.
         free: String,
-        /// The room that files leave free.
+        /// The free space that must remain. Below it, no file is fetched.
         least: String,
     },
 
@@ -170,20 +170,20 @@ pub enum Finding {
         /// How long its self-test took.
         took_ms: u64,
     },
-    /// The sealed file can be read.
+    /// The encrypted file that holds the keys can be read.
     SealedFile,
-    /// The sealed file is not there yet.
+    /// The encrypted file for the keys does not exist yet.
     NoSealedFile,
 
-    /// No member has told its time.
+    /// No member has reported the time of their clock.
     ClockNotCompared,
-    /// No member has told its time, and the system follows no time server.
+    /// No member has reported the time of their clock, and the system follows no time server.
     ClockAlone,
     /// The system follows a time server.
     ClockSynchronised,
     /// The clock agrees with those of the members.
     ClockAgrees {
-        /// How many have told their time.
+        /// How many members have reported their time.
         members: u32,
     },
     /// Clocks of members differ, and are probably wrong.
@@ -192,10 +192,10 @@ pub enum Finding {
         time: String,
         /// How many.
         members: u32,
-        /// How many have told their time.
+        /// How many members have reported their time.
         of: u32,
     },
-    /// Own posts are dated in the future, and no member has them.
+    /// Some of the user's posts are dated in the future, and no member has them.
     DatedAhead {
         /// How many, in all topics.
         posts: u64,
@@ -204,26 +204,26 @@ pub enum Finding {
     ClockAhead {
         /// By how much.
         time: String,
-        /// Of how many.
+        /// How many members it is ahead of.
         members: u32,
-        /// How many have told their time.
+        /// How many members have reported their time.
         of: u32,
-        /// Whether it is probably the wrong one.
+        /// Whether this machine's clock is probably the wrong one.
         is_wrong: bool,
     },
     /// The clock is behind those of members.
     ClockBehind {
         /// By how much.
         time: String,
-        /// Behind how many.
+        /// How many members it is behind.
         members: u32,
-        /// How many have told their time.
+        /// How many members have reported their time.
         of: u32,
-        /// Whether it is probably the wrong one.
+        /// Whether this machine's clock is probably the wrong one.
         is_wrong: bool,
     },
 
-    /// The configuration has it off.
+    /// The subject of the check is switched off in the configuration.
     SwitchedOff,
     /// The running node knows nodes of the DHT.
     DhtKnown {
@@ -232,10 +232,10 @@ pub enum Finding {
     },
     /// The DHT answers.
     DhtAnswers {
-        /// How many nodes are known by that.
+        /// How many of its nodes the check has learnt of.
         nodes: usize,
     },
-    /// The bootstrap nodes of the DHT answer, and none of the nodes that they name.
+    /// The bootstrap nodes of the DHT answer, but none of the nodes that they name does.
     OnlyBootstrapAnswers,
     /// No bootstrap node of the DHT answers.
     DhtSilent {
@@ -261,7 +261,7 @@ pub enum Finding {
     UdpWorksToConfigured,
     /// The configured nodes of the DHT do not answer, and nobody else is asked.
     ConfiguredSilent,
-    /// Nobody on the internet is asked.
+    /// The check contacted no host on the internet.
     InternetNotAsked,
     /// UDP packets are answered, although no node of the DHT answers.
     UdpWorksWithoutDht,
@@ -327,16 +327,16 @@ pub enum Finding {
         /// How many there are.
         topics: usize,
     },
-    /// It does not belong to one of them.
+    /// This device is not a member of one of the joined private topics.
     NotInTopic {
         /// Which.
         topic: TopicName,
-        /// Where it stands.
+        /// Its state there, such as waiting or removed.
         standing: Standing,
     },
-    /// The checklist of a removed device has open steps.
+    /// One of the user's devices was removed, and the checklist for shutting it out has open steps.
     ChecklistOpen,
-    /// Another member's device that they removed in one topic is still in another.
+    /// Another member has removed one of their devices from one private topic, but it still has access to another.
     DeviceStillIn,
     /// This device is in a private topic, but no member has given it the secret yet.
     NoTopicSecret {
@@ -354,7 +354,7 @@ pub enum Finding {
         /// The socket.
         address: String,
     },
-    /// The certificate for browsers has ended.
+    /// The certificate for browsers has expired.
     CertificateEnded {
         /// On which day.
         date: String,
@@ -363,7 +363,7 @@ pub enum Finding {
     PublicUrlWrong {
         /// The address.
         url: String,
-        /// What a request to it met, in English.
+        /// What went wrong with a request to it, in English.
         cause: String,
     },
     /// A proxy at the public address asks for a password.
@@ -376,7 +376,7 @@ pub enum Finding {
         /// How many.
         count: usize,
     },
-    /// Push services are given no contact.
+    /// No contact address is configured for push services.
     NoPushContact,
     /// The last notification of a browser failed.
     PushFailed {
@@ -385,7 +385,7 @@ pub enum Finding {
         /// Why, in English.
         text: String,
     },
-    /// A relay of a mailbox has answered, and not failed since.
+    /// A Nostr relay of a mailbox, where messages wait for offline members, has answered and has not failed since.
     MailboxServerWorks {
         /// Its host. Its path may be a secret.
         host: String,
@@ -411,16 +411,16 @@ pub enum Finding {
         /// In which topic.
         topic: TopicName,
     },
-    /// Own posts stay out of a mailbox.
+    /// The user's posts are not being uploaded to a mailbox.
     MailboxPaused {
-        /// That of which topic.
+        /// The topic of that mailbox.
         topic: TopicName,
         /// Why.
         pause: MailboxPause,
     },
     /// Some members use no relay of a mailbox.
     MailboxUnused {
-        /// That of which topic.
+        /// The topic of that mailbox.
         topic: TopicName,
         /// Their names, or the first digits of their keys.
         people: Vec<String>,
@@ -434,7 +434,7 @@ pub enum Finding {
     AppServed {
         /// The host.
         url: String,
-        /// How many files were compared with its list.
+        /// How many files were compared with the list that the host publishes.
         files: usize,
     },
     /// The host has the app of an earlier version, which still works.
@@ -462,7 +462,7 @@ pub enum Finding {
     },
 }
 
-/// How much room a topic takes, and may take.
+/// The disk space that a topic takes, and its quota.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct TopicRoom {

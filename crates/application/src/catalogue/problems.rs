@@ -1,12 +1,12 @@
 //! Problems and remedies as data, with their words.
 //!
-//! A problem says why something was not done, and a remedy what the user can do about it. No text
-//! here names a flag or a command: each front end turns a remedy into its own.
+//! A problem says why a request failed, and a remedy what the user can do about it. No text here names a flag or a
+//! command: each front end turns a remedy into its own.
 //!
 //! # Adding a problem
 //!
 //! Add a row to the `problems!` table of its area, and make a failure with `.into()`, or with
-//! [`Failure::caused`](crate::catalogue::failure::Failure::caused) if an error has its causes:
+//! [`Failure::caused`](crate::catalogue::failure::Failure::caused) to add the causes of an underlying error:
 //!
 //! ```text
 //! NoBookmark { post: EventRef } => NoEvent,                  // variant, fields and public code
@@ -19,8 +19,8 @@
 //! A row compiles only if both languages use every field. The variant's name in snake case is the
 //! `kind` in JSON, and is unique among all areas.
 //!
-//! A remedy is a row of `remedies!`, and an arm in `terminal/src/remedies.rs`. An area is a file with
-//! both tables, and a line in each of the three lists below.
+//! A remedy is a row of `remedies!`, and an arm in `terminal/src/remedies.rs`. An *area* is a subject, such as backups.
+//! A new one needs a file with both tables, and a line in each of the lists below.
 
 #[macro_use]
 mod table;

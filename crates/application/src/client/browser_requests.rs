@@ -27,7 +27,8 @@ use crate::{
 };
 
 impl Client {
-    /// Lets a node that keeps running serve browsers, and opens the port if any needs it.
+    /// Lets a long-running node serve browsers. The web port is opened only if something needs it, such as a signed-in
+    /// browser.
     ///
     /// # Errors
     /// When the configuration names the port, and it cannot be opened.
@@ -37,11 +38,11 @@ impl Client {
 
     /// Redeems a sign-in code for the browser with the user agent `agent`.
     ///
-    /// The *tunnel* is a phone's way to its node through a relay. A code that was made for it works only there, and no
-    /// other code works there.
+    /// The *tunnel* is a phone's way to its node through a relay. `is_tunnel` says that the browser came that way. A
+    /// code that was made for the tunnel works only there, and no other code works there.
     ///
     /// # Errors
-    /// [`Code::Ticket`] for a code that is wrong, used or ended; [`Code::DiskFull`] and its kin.
+    /// [`Code::Ticket`] for a code that is wrong, used or expired; [`Code::DiskFull`] and other storage errors.
     pub fn redeem_code<'a>(
         &'a self,
         code: &'a str,
@@ -54,12 +55,12 @@ impl Client {
     /// Waits a while for the user to allow the browser that got this `claim` when it redeemed its code.
     ///
     /// # Errors
-    /// [`Code::Refused`] if they refuse it; [`Code::Ticket`] if the code has ended.
+    /// [`Code::Refused`] if they refuse it; [`Code::Ticket`] if the code has expired.
     pub fn await_sign_in<'a>(&'a self, claim: &'a str) -> Pending<'a, SignInStep> {
         Box::pin(async move { self.sessions()?.await_answer(claim).await })
     }
 
-    /// The browser that has this cookie, and this token if one is given.
+    /// Finds the signed-in browser that has this cookie. If a `token` is given, it must be that browser's too.
     ///
     /// # Errors
     /// [`Code::Refused`] if none has.
@@ -79,7 +80,8 @@ impl Client {
         Box::pin(async move { self.sessions()?.attend(browser).await })
     }
 
-    /// Records that a browser's page is open. If it `has_seen_all` events, no push notification repeats them.
+    /// Records that a browser's page is open. `has_seen_all` says that the page has shown all events so far, so that no
+    /// push notification repeats them.
     ///
     /// # Errors
     /// [`Code::Refused`] if it is signed out.
@@ -99,16 +101,16 @@ impl Client {
         Box::pin(async move { self.sessions()?.test_push(browser).await })
     }
 
-    /// Ends a session because the browser asks for it. The browser stays listed with what it has done, because a thief
-    /// could sign out to hide that.
+    /// Ends a session because the browser asks for it. The browser stays listed with its invites and its changes to
+    /// mailboxes, because the thief of a phone could otherwise sign out to hide them.
     ///
     /// # Errors
-    /// [`Code::DiskFull`] and its kin.
+    /// [`Code::DiskFull`] and other storage errors.
     pub fn sign_out<'a>(&'a self, browser: &'a BrowserId) -> Pending<'a, ()> {
         Box::pin(async move { self.sessions()?.sign_out(browser).await })
     }
 
-    /// Returns once a browser is not signed in.
+    /// Waits until a browser is signed out. Returns at once if it is not signed in.
     pub fn signed_out<'a>(&'a self, browser: &'a BrowserId) -> BoxFuture<'a, ()> {
         Box::pin(async move {
             if let Ok(sessions) = self.sessions() {
@@ -117,7 +119,7 @@ impl Client {
         })
     }
 
-    /// The key with which a browser subscribes to this node's notifications.
+    /// The public key with which a browser subscribes to this node's notifications.
     ///
     /// # Errors
     /// [`Code::NoNode`].
@@ -125,10 +127,11 @@ impl Client {
         self.sessions()?.push_key()
     }
 
-    /// Sets where a browser gets notifications while its page is closed, or ends them.
+    /// Sets where a browser gets notifications while its page is closed. `None` switches them off.
     ///
     /// # Errors
-    /// [`Code::Refused`] for an address that is no public `https:` address; [`Code::DiskFull`] and its kin.
+    /// [`Code::Refused`] unless the subscription has a public `https:` address; [`Code::DiskFull`] and other storage
+    /// errors.
     pub fn set_push<'a>(
         &'a self,
         browser: &'a BrowserId,
@@ -152,6 +155,7 @@ impl Client {
     ) -> Pending<'a, Value> {
         Box::pin(async move {
             self.check_request(FrontEnd::Browser, &request).await?;
+            // A post takes its own path, which does not repeat it even after a crash of the node.
             let work = match (key, request) {
                 (
                     Some(key),
@@ -177,8 +181,8 @@ impl Client {
         })
     }
 
-    /// Like [`publish`](Self::publish), but at most once for a key, also across a crash. The caller must let
-    /// it finish.
+    /// Like [`publish`](Self::publish), but posts at most once for each `key`, even across a crash. The caller must not
+    /// cancel the future.
     ///
     /// # Errors
     /// Those of [`publish`](Self::publish).
@@ -218,7 +222,7 @@ impl Client {
         Box::pin(once.instrument(error_span!("request", method = %"post")))
     }
 
-    /// The post that was stored for a key, if any.
+    /// The post that an earlier request with this key has stored, if any.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Database`].
@@ -232,8 +236,8 @@ impl Client {
         })
     }
 
-    /// Makes a request, and records under the browser's name the effects that outlast its session: changes of
-    /// mailboxes, and invites. The user can undo those if the phone is lost.
+    /// Makes a request, and records under the browser's name the effects that outlast its session: invites, and changes
+    /// to a topic's mailbox (the Nostr relays that store its messages). The user can undo those if the phone is lost.
     async fn call_recording(
         &self,
         browser: &BrowserId,
@@ -274,7 +278,9 @@ impl Client {
         })
     }
 
-    /// Records the invites that a request makes, so that signing out can close them.
+    /// Makes a request, and records which invites it has created, so that signing the browser out can close them.
+    ///
+    /// The invites are found by comparing the user's open invites before and after the request.
     async fn call_recording_invites(
         &self,
         browser: &BrowserId,
@@ -296,8 +302,8 @@ impl Client {
         for invite in own_invites().await?.difference(&before) {
             let sessions = self.sessions()?;
             if let Err(failure) = sessions.record_invite(browser, topic, *invite).await {
-                // The browser has signed out meanwhile, or the disk is full. Revoke the invite, because the user could
-                // not find it among this browser's later.
+                // The browser has signed out meanwhile, or the disk is full. Revoke the invite, because it would be
+                // missing from this browser's list, where the user looks after losing the phone.
                 let invite = Some(*invite);
                 let since = None;
                 let node = self.local()?.node()?;
@@ -321,6 +327,7 @@ impl Client {
     }
 }
 
+/// Removes the text of deleted posts from an answer.
 fn for_page(mut answer: Value) -> Value {
     redact_deleted(&mut answer);
     answer

@@ -1,7 +1,7 @@
 //! Methods of the client that are built from other requests, such as following a topic or importing values.
 //!
-//! They run in the caller's process, wherever the node runs, so they also work with a node of an earlier release. The
-//! small ones are in this file, and each larger one has a module.
+//! They run in the caller's process, wherever the node runs, so they also work with a node that runs an older version.
+//! The small ones are in this file, and each larger one has a module.
 
 pub(super) mod alerts;
 pub(super) mod backup_lacks;
@@ -32,8 +32,8 @@ use crate::{
 impl Client {
     /// Fetches a file, and calls `report` with each change of its state.
     ///
-    /// It returns when the file is here or no longer wanted. If `report` breaks, it returns early, and the node goes on
-    /// fetching.
+    /// It returns when the file is complete, or its download was stopped. If `report` returns `Break`, it returns
+    /// early, and the node goes on fetching.
     ///
     /// # Errors
     /// Those of [`fetch_file`](Self::fetch_file); [`Code::Closed`].
@@ -47,6 +47,7 @@ impl Client {
         let mut events = self.subscribe(&topic).await?;
         let mut latest = self.fetch_file(&topic, file).await?.availability;
         while report(latest).is_continue() && latest.is_wanted {
+            // Wait for the next event about this file. `None` means that events were missed.
             let told = loop {
                 match events.next().await.ok_or_else(Failure::closed)? {
                     TopicEvent::File { file: told } if told.id == file => {
@@ -66,11 +67,12 @@ impl Client {
         Ok(latest)
     }
 
-    /// Finds the request for a direct message that a name such as `@ken` means, so that answering to that name can
-    /// accept it.
+    /// Finds the pending request for a direct message that a topic name such as `@ken` refers to.
     ///
-    /// Only a request that brings first messages counts. Returns `None` if a topic already has the name, or if two
-    /// requests would get it.
+    /// That topic does not exist until the request is accepted. With this, a user can accept it by posting to the name.
+    ///
+    /// Only a request that came with messages counts. Returns `None` if a topic already has the name, or if two
+    /// requests would both get it.
     ///
     /// # Errors
     /// [`Code::Database`].
@@ -123,6 +125,7 @@ pub(super) async fn preview_link(client: &Client, text: &str) -> Result<LinkPrev
     })
 }
 
+/// Adds the user's reaction to a post, or deletes it if they have already reacted with the same emoji.
 pub(super) async fn toggle_reaction(
     client: &Client,
     topic: &TopicRef,
@@ -162,6 +165,7 @@ pub(super) async fn preview_ticket(client: &Client, text: &str) -> Result<Ticket
     })
 }
 
+/// Lists the private topics that the user founded or whose owner key is on this device, including left ones.
 pub(super) async fn owned_topics(client: &Client) -> Result<Vec<OwnedTopicView>, Failure> {
     let mut owned = Vec::new();
     for view in client.topics().await? {

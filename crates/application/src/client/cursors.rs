@@ -10,7 +10,7 @@ use serde_json::json;
 use super::{Cursor, text::numbered_lines};
 use crate::views::NamedTopic;
 
-/// How far a follower has come.
+/// A position that a command saves in a cursor file, to continue from there.
 pub trait Position: Serialize + DeserializeOwned {
     /// The command that records it.
     const COMMAND: &str;
@@ -23,7 +23,7 @@ impl Position for Cursor {
     const IS_REQUIRED: bool = true;
 }
 
-/// The first line.
+/// The first line of a cursor file. `kukuri_cursor` holds the name of the command.
 #[derive(Serialize, Deserialize)]
 struct Header {
     kukuri_cursor: String,
@@ -31,7 +31,7 @@ struct Header {
     topic_id: TopicId,
 }
 
-/// A whole cursor.
+/// Returns the text of a whole cursor file with these positions.
 pub fn encode<P: Position>(topic: &NamedTopic, positions: impl Iterator<Item = P>) -> String {
     let header = Header {
         kukuri_cursor: P::COMMAND.to_owned(),
@@ -43,7 +43,7 @@ pub fn encode<P: Position>(topic: &NamedTopic, positions: impl Iterator<Item = P
     text
 }
 
-/// A line to append to a cursor.
+/// Returns the line that appends one position to a cursor file.
 pub fn encode_position(position: &impl Position) -> String {
     format!("{}\n", json!(position))
 }
@@ -51,10 +51,10 @@ pub fn encode_position(position: &impl Position) -> String {
 /// Why a cursor cannot be used.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum CursorError {
-    /// It is no cursor of this command and topic.
+    /// The file is not a cursor, or belongs to another command or topic.
     #[error("it is not a cursor of this command and topic")]
     Foreign,
-    /// The line with this number should be a position.
+    /// The line with this number is not a valid position.
     #[error("line {0} is no position")]
     Damaged(u64),
 }
@@ -67,7 +67,7 @@ pub fn decode<P: Position>(bytes: &[u8], topic: &NamedTopic) -> Result<Vec<P>, C
     let mut lines = numbered_lines(bytes).peekable();
     let (header, first) = lines.next().ok_or(CursorError::Foreign)?;
     let header: Header = serde_json::from_slice(header).map_err(|_| CursorError::Foreign)?;
-    // A topic keeps its id when it is renamed, and its name when it is recreated.
+    // Either may match. A renamed topic keeps its id, and one that was recreated after a theft keeps its name.
     let is_same_topic = header.topic_id == topic.id || header.topic == topic.name;
     if !is_same_topic || header.kukuri_cursor != P::COMMAND {
         return Err(CursorError::Foreign);

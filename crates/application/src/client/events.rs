@@ -37,7 +37,8 @@ pub struct TopicEvents {
     feed: Feed<TopicEvent>,
     /// The circle topic's id and events, while the scope shows one.
     circle: Option<(TopicId, broadcast::Receiver<TopicEvent>)>,
-    /// The topic of a node in this process.
+    /// The topic's id and the filter for its events. `None` if the node runs in another process, which filters them
+    /// itself.
     local: Option<(TopicId, Filter)>,
 }
 
@@ -73,11 +74,13 @@ impl TopicEvents {
                 Some((id, circle)) => tokio::select! {
                     biased;
                     event = local(circle, || TopicEvent::Resync) => (Some(*id), event),
-                    // Only a flood of newcomers makes this stream lag. The approved people's posts come by the other
-                    // one, so the subscriber need not read everything again.
+                    // The plain topic lags only if unapproved people flood it. The approved people's posts come through
+                    // the circle topic, so report `Newcomers`, and spare the subscriber a full `Resync`.
                     event = local(plain, || TopicEvent::Newcomers) => (None, event),
                 },
             };
+            // The circle topic has stopped, for example because the user chose another founder. The plain topic goes
+            // on.
             if event.is_none() && circle.is_some() {
                 self.circle = None;
                 continue;
@@ -93,7 +96,7 @@ impl TopicEvents {
         }
     }
 
-    /// Subscribes to the circle topic of the founder who is chosen now.
+    /// Subscribes to the circle topic of the founder whom the user follows now. Each founder has their own.
     fn follow_circle(&mut self) {
         let local = self.local.as_ref();
         let circle = local
@@ -158,7 +161,7 @@ impl NodeEvents {
     }
 }
 
-/// Chooses the events of a scope. It does not keep the node alive.
+/// Decides which events a subscriber with this scope gets. It does not keep the node alive.
 #[derive(Debug, Default)]
 pub(super) struct Filter {
     pub(super) node: Weak<Running>,
@@ -170,13 +173,15 @@ impl Filter {
         self.node.upgrade()?.engine.topic(&id)
     }
 
-    /// What a subscriber gets of an event of this topic, and under which id.
+    /// Returns an event of the topic `id` as the subscriber should get it, with the topic id to report it under.
+    /// Returns `None` if the subscriber should not get it.
     fn apply(&self, id: TopicId, event: TopicEvent) -> Option<(TopicId, TopicEvent)> {
         // Scripts of released versions use the plain scope, and fail on an unknown type of event.
         if self.scope == Scope::Plain && event == TopicEvent::Community {
             return None;
         }
         let topic = self.topic(id);
+        // A topic without moderation passes all its events on unchanged.
         let Some((circle, topic)) = topic.as_ref().and_then(TopicHandle::circle).zip(topic) else {
             return Some((id, event));
         };
@@ -186,6 +191,8 @@ impl Filter {
             circles: &Circles::from([(plain, circle.clone())]),
             topic: Some(plain),
         };
+        // The second value says whether the event comes from the circle topic. The plain scope ignores that topic, and
+        // the circle scope takes some events from each of the two.
         let shown = match (self.scope, id == circle.id()) {
             (Scope::Plain, true) => None,
             (Scope::Plain, false) => Some(event),
@@ -193,6 +200,7 @@ impl Filter {
             (Scope::Circle, false) => of_plain_topic(event, &circle, screen),
         };
         let mut event = shown?;
+        // Remove what unapproved people wrote from the event, or drop it if nothing is left.
         if self.scope == Scope::Circle && !event.screen(screen) {
             return None;
         }
@@ -219,7 +227,7 @@ impl Client {
         self.subscribe_to(topic.into())
     }
 
-    /// Not generic, so that only this crate compiles it.
+    /// The body of `subscribe`. It is not generic, so that only this crate compiles it.
     fn subscribe_to(&self, topic: TopicRef) -> Pending<'_, TopicEvents> {
         Box::pin(async move {
             match &self.way {
@@ -256,6 +264,7 @@ impl Local {
         mut scope: Scope,
     ) -> Result<TopicEvents, Failure> {
         let handle = self.node()?.resolve_handle(topic).await?;
+        // A caller that names the circle topic by its id gets the circle's scope, whatever its own is.
         if handle
             .circle()
             .is_some_and(|it| names_circle(topic, it.id()))
@@ -292,8 +301,8 @@ fn of_circle_topic(event: TopicEvent) -> Option<TopicEvent> {
     }
 }
 
-/// Picks the plain topic's events that the circle topic does not have too. Whatever an unapproved person does becomes
-/// the one event `Newcomers`, without its content.
+/// Picks the plain topic's events that the circle topic does not have too. Whatever an unapproved person does is
+/// reported only as `Newcomers`, without its content.
 fn of_plain_topic(event: TopicEvent, circle: &Circle, screen: Screen<'_>) -> Option<TopicEvent> {
     let is_newcomer = |author| screen.role(author) == CircleRole::Newcomer;
     match &event {
@@ -309,6 +318,7 @@ fn of_plain_topic(event: TopicEvent, circle: &Circle, screen: Screen<'_>) -> Opt
     }
 }
 
+/// Receives the next event from a node in this process. If the receiver has missed some, returns `lagged()` instead.
 async fn local<E: Clone>(receiver: &mut broadcast::Receiver<E>, lagged: fn() -> E) -> Option<E> {
     match receiver.recv().await {
         Ok(event) => Some(event),

@@ -1,8 +1,9 @@
 //! Limits what the page in the desktop window or in a browser may ask.
 //!
-//! The page shows the posts of strangers, so it could be taken over. It may call only the requests whose row in the
-//! table names it. It must never get a key, name a path, or let a device in. Nor may it reach the topic that the user's
-//! devices share, because the entries there make all of them join and leave topics.
+//! The page shows the posts of strangers, so an attacker might find a way to run a script in it. It may therefore call
+//! only the requests whose row in `request.rs` names it. It must never get a secret key, name a path on the disk, or
+//! add a device to the account. Nor may it reach the topic that the user's devices share, because the entries there
+//! make all of them join and leave topics.
 
 use kukuri_domain::{TopicRef, topic::Visibility};
 use serde_json::Value;
@@ -36,7 +37,7 @@ impl FrontEnd {
     }
 }
 
-/// The parameters of a request as one type. Each must say which topic it names.
+/// A struct that holds all parameters of a request. It must say which topic it names, so that the topic can be checked.
 pub(super) trait Query {
     fn topic(&self) -> Option<&TopicRef>;
 }
@@ -100,6 +101,7 @@ impl Client {
                 FrontEnd::Browser => BrowserProblem::MethodNotForBrowser { method }.into(),
             });
         }
+        // The files of a post are paths on the disk, with which the page could publish any file of the user's.
         if matches!(request, Request::Post { files, .. } if !files.is_empty()) {
             return Err(AttachmentProblem::PathFromWindow.into());
         }
@@ -116,6 +118,7 @@ impl Client {
     /// [`Code::NotJoined`].
     pub fn refuse_devices_topic<'a>(&'a self, topic: &'a TopicRef) -> Pending<'a, ()> {
         Box::pin(async move {
+            // If the topic is named by its full id and runs in this process, ask the engine, which needs no query.
             let running = match (&self.way, topic) {
                 (Way::Local(Local::Running(node)), TopicRef::IdPrefix(digits)) => {
                     digits.parse().ok().and_then(|id| node.engine.topic(&id))

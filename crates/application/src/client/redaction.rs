@@ -11,8 +11,8 @@ const ORDER_TAG: &str = "ms";
 /// The tag in which a quote carries a post of another topic.
 const QUOTED_TAG: &str = "quoted";
 
-/// Empties every deleted post in an answer or an event. Every quote loses its copy of the quoted post, which may
-/// be deleted; the page shows `quote.post`.
+/// Empties every deleted post in an answer or an event. Every quote loses its copy of the quoted post, which may be
+/// deleted; the page shows `quote.post` instead, which is checked like any other post.
 pub fn redact_deleted(json: &mut Value) {
     match json {
         Value::Array(items) => items.iter_mut().for_each(redact_deleted),
@@ -27,6 +27,8 @@ pub fn redact_deleted(json: &mut Value) {
 /// Does nothing unless these are the fields of a [`PostView`](crate::views::PostView).
 fn redact_post(post: &mut Map<String, Value>) {
     let is_deleted = post.get("deleted_at").is_some_and(|at| !at.is_null());
+    // The new content is empty for a deleted post, and only the author's own words for a quote. Other posts stay as
+    // they are.
     let words = post.get("quote").and_then(|quote| quote.get("words"));
     let content = match words {
         _ if is_deleted => json!(""),

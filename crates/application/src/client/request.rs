@@ -10,18 +10,26 @@
 //!
 //! A method or a parameter must never be removed or renamed, because other people's programs rely on both.
 //!
-//! A request that only reads resolves its topic with `find_readable`, and so works in a topic that was left.
-//! `topic.show` does not: it tells whether a topic is joined.
+//! A request that only reads resolves its topic with `find_readable`, and so also works in a topic that was left.
+//! `topic.show` is the exception, because callers use it to learn whether a topic is joined.
 //!
 //! A use case that takes the client's [`Scope`] can leave out the unapproved people of a moderated topic. In that
-//! scope, every answer also passes `screening`, which must know its type.
+//! scope, every answer also passes through `screening`, so a new type of answer must be listed there.
 //!
 //! A method that is marked `(client)` consists of other requests. It runs in the caller's process, so it also works
-//! with the node of an earlier release.
+//! with a node that runs an older version.
 //!
-//! The rows use the code's names (see `docs/glossary.md`): a *talk* is a direct message, a *ticket* is an invite, a
-//! *host* is a founder or a moderator, and to *welcome* is to approve. "And its kin" after an error code stands for the
-//! other errors of the disk and the database.
+//! The rows use the code's names (see `docs/glossary.md`):
+//!
+//! - A *talk* is a direct message, a *ticket* is the text of an invite, and an *entry* is a key with its value.
+//! - In a moderated public topic, the *founder* is the person whose moderation the user follows. A *host* is the
+//!   founder or a moderator, to *welcome* is to approve, and a *newcomer* is not approved yet.
+//! - In a private topic, each person's *member key* gives their devices access. The *owner key* founded the topic and
+//!   names its admins. A *statement* is one signed item of the membership log, such as an invite or a removal.
+//! - *Safety words* are five words that two people compare by voice, to rule out an impostor.
+//! - A *mailbox* is the Nostr relays at which a private topic's messages wait for members who are offline.
+//!
+//! "This person" is the user, on any of their devices, and "here" means on this device.
 
 use kukuri_domain::{
     AuthorId, DeviceId, EntryKey, EventId, EventRef, FileId, PeerId, TopicId, TopicName, TopicRef,
@@ -73,13 +81,13 @@ requests! {
 
     // Topics
 
-    /// Joins a public topic and begins to look for its members. Joining again changes nothing.
-    /// Without a node it is recorded, and the next node joins. Without `public`, the name of a joined
-    /// private topic means that one. `spelling` is the name as it was typed, which a node keeps as the title.
+    /// Joins a public topic and begins to search for its members. Joining again changes nothing. If no node runs, the
+    /// topic is recorded, and joined at the next start. If a joined private topic has the name, that one is returned
+    /// unless `public` is set. `spelling` is the name as it was typed, which a node keeps as the title.
     ///
     /// # Errors
-    /// [`Code::Refused`] without `public` for a name that was private here or has an `@`;
-    /// [`Code::Network`], [`Code::Database`] and its kin, [`Code::Closed`].
+    /// [`Code::Refused`] without `public` for a name that was private here or has an `@`; [`Code::Network`],
+    /// [`Code::Database`] and other storage errors, [`Code::Closed`].
     "topic.join" [Window, Browser] TopicJoin {
         topic: TopicRef,
         #[serde(default)] public: bool,
@@ -90,11 +98,12 @@ requests! {
     /// What a link to a public topic names. Nothing is sent, and nothing changes.
     ///
     /// # Errors
-    /// [`Code::Usage`] for a damaged link; [`Code::Refused`] for a name of kukuri's own; [`Code::Database`].
+    /// [`Code::Usage`] for a damaged link; [`Code::Refused`] for a name that kukuri reserves for itself;
+    /// [`Code::Database`].
     "link.preview" [Window, Browser] LinkPreview { link: String } -> LinkPreview,
     pub fn preview_link(client) = composed::preview_link(client, &link);
 
-    /// Joins the public topic that a link names. It chooses no founder.
+    /// Joins the public topic that a link names. It does not follow the founder whom the link may name.
     ///
     /// # Errors
     /// Those of [`preview_link`](Self::preview_link) and [`join_topic`](Self::join_topic); without `public`,
@@ -112,7 +121,7 @@ requests! {
     /// Leaves a topic on all devices. Its posts and its keys stay in the database.
     ///
     /// # Errors
-    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`] and its kin.
+    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`] and other storage errors.
     "topic.leave" [Window, Browser] TopicLeave { topic: TopicRef } -> bool,
     pub fn leave = local.leave_topic(&topic);
 
@@ -138,11 +147,12 @@ requests! {
     "topic.left" [Window, Browser] TopicLeft -> Vec<LeftTopicView>,
     pub fn left_topics = local.stored().list_left_topics();
 
-    /// Deletes the posts, the log and the keys of a topic that this device is not in. Nobody is told.
+    /// Deletes the posts, the membership log and the keys of a topic of which this device is no longer a member. Nobody
+    /// is told.
     ///
     /// # Errors
-    /// [`Code::Refused`] if it is in; [`Code::NotJoined`] if nothing of the topic is here;
-    /// [`Code::Ambiguous`], [`Code::Database`] and its kin.
+    /// [`Code::Refused`] if it still is one; [`Code::NotJoined`] if nothing of the topic is here; [`Code::Ambiguous`],
+    /// [`Code::Database`] and other storage errors.
     "topic.erase" [Window] TopicErase { topic: TopicRef } -> (),
     pub fn erase_topic = local.erase_topic(&topic);
 
@@ -150,7 +160,7 @@ requests! {
     /// `without_files` is set, it then waits for the files that are on their way.
     ///
     /// # Errors
-    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::NoNode`]. To meet nobody is no error.
+    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::NoNode`]. It is not an error if no member answers.
     "topic.sync" [] TopicSync {
         #[serde(default)] topic: Option<TopicRef>,
         timeout_ms: u64,
@@ -158,8 +168,8 @@ requests! {
     } -> Vec<SyncView>,
     pub fn sync_topics = local.node()?.sync_topics(topic.as_ref(), timeout_ms, without_files);
 
-    /// Sends the own posts, edits, reactions and deletions again that are dated in the future. Copies with today's
-    /// time and new ids take their place. Returns the number of copies.
+    /// Sends again those of the user's posts, edits, reactions and deletions that a wrong clock has dated in the
+    /// future. Copies with today's time and new ids take their place. Returns the number of copies.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::NoNode`], and those of [`post`](Self::post).
@@ -187,10 +197,11 @@ requests! {
     "topic.preferences" [Window, Browser] TopicPreferences -> Vec<TopicPreferences>,
     pub fn topic_preferences = local.stored().list_topic_preferences();
 
-    /// Mutes or unmutes a topic on all devices, and sets which posts notify on this one. `None` changes nothing.
+    /// Mutes or unmutes a topic on all devices, and sets which posts notify on this one. A parameter that is `None`
+    /// leaves its setting unchanged.
     ///
     /// # Errors
-    /// [`Code::NotJoined`], [`Code::NoNode`], [`Code::DiskFull`] and its kin.
+    /// [`Code::NotJoined`], [`Code::NoNode`], [`Code::DiskFull`] and other storage errors.
     "topic.set_preferences" [Window, Browser] TopicSetPreferences {
         topic: TopicRef,
         #[serde(default)] is_muted: Option<bool>,
@@ -198,31 +209,33 @@ requests! {
     } -> (),
     pub fn set_topic_preferences = local.node()?.set_topic_preferences(&topic, is_muted, notify);
 
-    /// Gives a topic a title on all devices of this person, or removes it. For a talk it names the person.
+    /// Gives a topic a title on all devices of this person, or removes it. For a direct message, it sets the other
+    /// person's nickname.
     ///
     /// # Errors
-    /// [`Code::Usage`] unless it is one short line; [`Code::NotJoined`], [`Code::NoNode`],
-    /// [`Code::DiskFull`] and its kin.
+    /// [`Code::Usage`] unless it is one short line; [`Code::NotJoined`], [`Code::NoNode`], [`Code::DiskFull`] and other
+    /// storage errors.
     "topic.set_nickname" [Window, Browser] TopicSetNickname {
         topic: TopicRef,
         #[serde(default)] nickname: Option<String>,
     } -> TopicView,
     pub fn set_topic_nickname = local.node()?.set_topic_nickname(&topic, nickname.as_deref());
 
-    /// Sets how long the new messages of a private topic last, for all members: from a day to four weeks, or with 0
-    /// for ever. `None` if it was so already.
+    /// Sets how long the new messages of a private topic last, for all members: from a day to four weeks, or with 0 for
+    /// ever. Returns `None` if that changes nothing.
     ///
     /// # Errors
-    /// [`Code::Usage`] for another duration; [`Code::NotPrivate`]; [`Code::Refused`] for a talk that has not opened;
-    /// those of [`post`](Self::post).
+    /// [`Code::Usage`] for another duration; [`Code::NotPrivate`]; [`Code::Refused`] for a direct message that the
+    /// other person has not joined yet; those of [`post`](Self::post).
     "topic.set_timer" [Window, Browser] TopicSetTimer { topic: TopicRef, duration_ms: u64 } -> Option<SentView>,
     pub fn set_timer = local.node()?.set_timer(&topic, duration_ms);
 
-    /// Dismisses the notices about a topic's timer on this device: that of the `change` with this revision, and that of
-    /// the `unconfirmed` number of messages which disappeared before a member had confirmed them.
+    /// Dismisses the notices about a topic's timer on this device. `change` is the revision of the timer that the user
+    /// has seen. `unconfirmed` is the number that they were shown of messages which disappeared before every member had
+    /// confirmed them.
     ///
     /// # Errors
-    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::DiskFull`] and its kin.
+    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::DiskFull`] and other storage errors.
     "topic.dismiss_timer_notices" [Window, Browser] TopicDismissTimerNotices {
         topic: TopicRef,
         #[serde(default)] change: Option<EventId>,
@@ -235,7 +248,7 @@ requests! {
     /// The mailbox of a private topic on this device.
     ///
     /// # Errors
-    /// [`Code::NotPrivate`], [`Code::NotJoined`]; [`Code::Refused`] for the notes.
+    /// [`Code::NotPrivate`], [`Code::NotJoined`]; [`Code::Refused`] for the user's notes to themselves.
     "mailbox.show" [Window, Browser] MailboxShow { topic: TopicRef } -> MailboxView,
     pub fn mailbox = local.show_mailbox(&topic);
 
@@ -246,11 +259,11 @@ requests! {
     "mailbox.suggested" [Window, Browser] MailboxSuggested -> Vec<RelayUrl>,
     pub fn suggested_relays = local.node()?.suggest_relays();
 
-    /// Tries relays, adds them to a topic's mailbox, and proposes them to the members. Without `relays`, a mailbox
-    /// that is off gets the first three suggested ones that pass.
+    /// Tests relays, adds them to a topic's mailbox, and proposes them to the members. Without `relays`, a mailbox that
+    /// is off gets the first three suggested ones that pass.
     ///
     /// # Errors
-    /// [`Code::Refused`] if a named relay fails the trial, if every suggested one does, or if they are too many;
+    /// [`Code::Refused`] if a named relay fails the test, if every suggested one does, or if they are too many;
     /// [`Code::Usage`], [`Code::NoNode`], and those of [`mailbox`](Self::mailbox).
     "mailbox.add" [Window, Browser] MailboxAdd {
         topic: TopicRef,
@@ -283,8 +296,8 @@ requests! {
     } -> MailboxView,
     pub fn drop_mailbox_relays = local.node()?.drop_relays(&topic, &relays, None);
 
-    /// Replaces the relays of a topic's mailbox that have failed for a week with suggested ones that pass the trial,
-    /// and proposes these to the members.
+    /// Replaces the relays of a topic's mailbox that have failed for a week with suggested ones that pass the test, and
+    /// proposes these to the members.
     ///
     /// # Errors
     /// [`Code::NotFound`] without such a relay; [`Code::Refused`] if every suggested one fails; [`Code::NoNode`], and
@@ -292,7 +305,8 @@ requests! {
     "mailbox.replace" [Window, Browser] MailboxReplace { topic: TopicRef } -> SwitchedOnView,
     pub fn replace_mailbox_relays = local.node()?.replace_relays(&topic, None);
 
-    /// Dismisses the warnings that messages may be missing here, and that own ones have left the mailbox.
+    /// Dismisses the warnings that messages may be missing here, and that some of the user's messages were dropped from
+    /// the mailbox.
     ///
     /// # Errors
     /// [`Code::NoNode`], and those of [`mailbox`](Self::mailbox).
@@ -313,8 +327,8 @@ requests! {
     "mailbox.sync" [] MailboxSync { #[serde(default)] topic: Option<TopicRef>, timeout_ms: u64 } -> Vec<SyncView>,
     pub fn sync_mailboxes = local.node()?.sync_mailboxes(topic.as_ref(), timeout_ms);
 
-    /// Reverts what the browser with this id has changed of a topic's mailbox, and returns that. What was changed
-    /// elsewhere since stays.
+    /// Reverts the changes that the browser with this id has made to a topic's mailbox, and returns them. Later changes
+    /// from elsewhere are kept.
     ///
     /// # Errors
     /// [`Code::NotFound`] if no such change is left; [`Code::Refused`] if the relays would be too many;
@@ -322,8 +336,8 @@ requests! {
     "mailbox.revert" [Window] MailboxRevert { topic: TopicRef, browser: String } -> MailboxChangeView,
     pub fn revert_mailbox = local.node()?.revert_mailbox(&topic, &browser);
 
-    /// Waits at most `timeout_ms` until the topic's relays are read and have its posts and removals, or have
-    /// failed. A topic without a mailbox answers at once. It also works in a topic that was just left.
+    /// Waits at most `timeout_ms` until each of the topic's relays has failed, or has been read and holds the pending
+    /// posts and removals. A topic without a mailbox answers at once. It also works in a topic that was just left.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::NoNode`].
@@ -337,8 +351,8 @@ requests! {
     /// `spelling` is the name as it was typed, which all members see as the title.
     ///
     /// # Errors
-    /// [`Code::Refused`] if another private topic has `local_name`; [`Code::NoNode`],
-    /// [`Code::DiskFull`] and its kin; then there is no topic.
+    /// [`Code::Refused`] if another private topic has `local_name`; [`Code::NoNode`], [`Code::DiskFull`] and other
+    /// storage errors; then there is no topic.
     "topic.create" [Window, Browser] TopicCreate {
         name: TopicName,
         #[serde(default)] local_name: Option<TopicName>,
@@ -355,7 +369,7 @@ requests! {
     pub fn rename = local.node()?.rename_topic(&topic, name);
 
     /// Founds a private topic, and invites everybody who is in the topic `from`, except the people in `without`.
-    /// `through_public` is as in `talk`.
+    /// `through_public` means the same as in the request `talk`.
     ///
     /// # Errors
     /// [`Code::NotFound`] if nobody else is known there; those of
@@ -381,7 +395,7 @@ requests! {
     /// have. `local_name` is as in `topic.create`.
     ///
     /// # Errors
-    /// [`Code::Ticket`], [`Code::Refused`], [`Code::NoNode`], [`Code::DiskFull`] and its kin.
+    /// [`Code::Ticket`], [`Code::Refused`], [`Code::NoNode`], [`Code::DiskFull`] and other storage errors.
     "topic.accept" [Window, Browser] TopicAccept {
         ticket: String,
         #[serde(default)] local_name: Option<TopicName>,
@@ -391,8 +405,7 @@ requests! {
     /// Makes a ticket for a private topic. Only the devices of this person see the `label`.
     ///
     /// # Errors
-    /// [`Code::Refused`] for who may not invite; [`Code::NotPrivate`], [`Code::NotJoined`],
-    /// [`Code::NoNode`].
+    /// [`Code::Refused`] if the user may not invite; [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
     "topic.invite" [Window, Browser] TopicInvite {
         topic: TopicRef,
         #[serde(default)] once: bool,
@@ -404,9 +417,9 @@ requests! {
     /// Sends a person a request to join a private topic, through a talk or a topic that both share.
     ///
     /// # Errors
-    /// [`Code::NotFound`] if they share none; [`Code::Refused`] for a member, a talk, who may not
-    /// invite, and if a thief may read each of those topics; [`Code::NotPrivate`], [`Code::NotJoined`],
-    /// [`Code::NoNode`].
+    /// [`Code::NotFound`] if they share none; [`Code::Refused`] if the person is a member already, if the topic is a
+    /// direct message, if the user may not invite, or if a stolen device may read every shared topic;
+    /// [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
     "topic.invite_person" [Window, Browser] TopicInvitePerson { topic: TopicRef, person: AuthorId } -> InvitedView,
     pub fn invite_person = local.node()?.invite_person(&topic, person);
 
@@ -417,14 +430,14 @@ requests! {
     "topic.invites" [Window, Browser] TopicInvites { topic: TopicRef, #[serde(default)] all: bool } -> Vec<InviteView>,
     pub fn list_invites = local.list_invites(&topic, all);
 
-    /// Whether another member has heard of this device's latest removal, invite or leave.
+    /// Whether another member has received this device's latest removal, invite or leave.
     ///
     /// # Errors
     /// [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "topic.heard" [Window, Browser] TopicHeard { topic: TopicRef } -> HeardView,
     pub fn heard = local.show_heard(&topic);
 
-    /// The private topics, joined or left, whose other members have yet to hear of this device's removal, invite or
+    /// The private topics, joined or left, whose other members have yet to receive this device's removal, invite or
     /// leave.
     ///
     /// # Errors
@@ -432,7 +445,8 @@ requests! {
     "topic.unheard" [Window, Browser] TopicUnheard -> Vec<HeardView>,
     pub fn unheard = local.list_unheard();
 
-    /// Closes one invite, or all. With `since`, it also removes the people who joined by it after that statement.
+    /// Closes one invite, or all. With `since`, it also removes the people who joined with it after the statement that
+    /// has this id.
     ///
     /// # Errors
     /// [`Code::Refused`], [`Code::NotFound`], [`Code::NotPrivate`], [`Code::NotJoined`],
@@ -451,16 +465,16 @@ requests! {
     "topic.members" [Window, Browser] TopicMembers { topic: TopicRef } -> MembersView,
     pub fn members = local.list_members(&topic);
 
-    /// Dismisses the warning with this `code` on all devices: one about devices that removed each other, or about
-    /// people who joined after a theft. A later case causes a new warning.
+    /// Dismisses the warning with this `code` on all devices. It is about two devices that removed each other, or about
+    /// people who joined after a theft and whom the thief may have invited. A later case causes a new warning.
     ///
     /// # Errors
     /// [`Code::NotFound`] if the warning has ended or changed; [`Code::NotJoined`], [`Code::NoNode`].
     "topic.all_clear" [Window, Browser] TopicAllClear { topic: TopicRef, code: String } -> (),
     pub fn give_all_clear = local.node()?.give_all_clear(&topic, &code);
 
-    /// Removes somebody from a private topic and closes all its invites. The others get a new secret.
-    /// With `since`, what they did as an admin after that statement is void.
+    /// Removes somebody from a private topic and closes all its invites. The others get a new secret. With `since`,
+    /// what they did as an admin after the statement that has this id is void.
     ///
     /// # Errors
     /// [`Code::Refused`], [`Code::NotFound`], [`Code::NotPrivate`], [`Code::NotJoined`],
@@ -479,8 +493,8 @@ requests! {
     "topic.key_requests" [Window, Browser] TopicKeyRequests -> Vec<KeyRequestView>,
     pub fn key_requests = local.list_key_requests();
 
-    /// Confirms the request of `person` that has these safety words: lets their new member key in, closes
-    /// all invites, and removes their other keys. Only the owner key confirms an admin.
+    /// Confirms the request of `person` that has these safety words: lets their new member key in, closes all invites,
+    /// and removes their other keys. Confirming an admin needs the owner key.
     ///
     /// # Errors
     /// [`Code::NotFound`] without a request; [`Code::Refused`] for other words; those of
@@ -489,9 +503,10 @@ requests! {
     pub fn confirm_key = local.node()?.confirm_key(&topic, person, &words);
 
     /// Recreates a private topic whose owner key was stolen, and says which of its members have not joined the new one.
-    /// It invites nobody. If this person founded `topic`, the new one gets its entries and its photo, the old one gets
-    /// a notice in the `language`, and this person moves. With a `name`, both keep their names. Doing it again, by
-    /// either name, founds nothing.
+    /// It invites nobody. If the user founded `topic`, the new topic gets its entries and its photo, the old one gets a
+    /// post in `language` that warns the members, and the user moves to the new one. The new topic takes over the old
+    /// one's name, unless `name` gives it its own. Repeating the request, for the old or the new topic, founds no
+    /// further one.
     ///
     /// # Errors
     /// [`Code::Refused`] for a talk; [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
@@ -510,32 +525,35 @@ requests! {
     "topic.move_offer" [Window, Browser] TopicMoveOffer { topic: TopicRef } -> MoveOfferView,
     pub fn move_offer = local.node()?.show_move_offer(&topic);
 
-    /// Moves to a topic that replaces another, on all devices, and returns the new one. It gets the name, the nickname
-    /// and the settings, and shows the earlier posts. The old one is renamed and stopped, and not left.
+    /// Moves to a topic that replaces another, on all devices, and returns the new one. The new one takes over the
+    /// name, the nickname and the settings, and also shows the old one's posts. The old one is renamed and stops
+    /// running, but the user stays a member of it.
     ///
     /// # Errors
-    /// Those of [`move_offer`](Self::move_offer); [`Code::DiskFull`] and its kin.
+    /// Those of [`move_offer`](Self::move_offer); [`Code::DiskFull`] and other storage errors.
     "topic.move" [Window, Browser] TopicMove { topic: TopicRef } -> TopicView,
     pub fn move_topic = local.node()?.move_topic(&topic);
 
     /// Undoes a move on all devices, and returns the old topic. The new one stays joined.
     ///
     /// # Errors
-    /// [`Code::NotFound`] without a move; [`Code::Refused`] if this device is not in the old topic; [`Code::NoNode`].
+    /// [`Code::NotFound`] without a move; [`Code::Refused`] if this device is no longer a member of the old topic;
+    /// [`Code::NoNode`].
     "topic.undo_move" [Window, Browser] TopicUndoMove { topic: TopicRef } -> TopicView,
     pub fn undo_move = local.node()?.undo_move(&topic);
 
-    /// Dismisses the warning that a topic was recreated, on all devices, so that it can be written to. Returns it.
+    /// Dismisses the warning that a topic was recreated, on all devices, so that the user can write there again.
+    /// Returns the topic.
     ///
     /// # Errors
-    /// [`Code::NotJoined`], [`Code::NoNode`], [`Code::DiskFull`] and its kin.
+    /// [`Code::NotJoined`], [`Code::NoNode`], [`Code::DiskFull`] and other storage errors.
     "topic.stay" [Window, Browser] TopicStay { topic: TopicRef } -> TopicView,
     pub fn stay = local.node()?.stay_in_topic(&topic);
 
     /// Stops waiting for a member of `topic` to join the recreated topic that has replaced it.
     ///
     /// # Errors
-    /// [`Code::NotFound`] if it was not made anew; [`Code::NotJoined`], [`Code::NoNode`].
+    /// [`Code::NotFound`] if it was not recreated; [`Code::NotJoined`], [`Code::NoNode`].
     "topic.skip" [Window] TopicSkip { topic: TopicRef, person: AuthorId } -> RemadeView,
     pub fn skip_member = local.node()?.skip_member(&topic, person);
 
@@ -546,7 +564,7 @@ requests! {
     "topic.admin" [Window] TopicAdmin { topic: TopicRef, person: AuthorId } -> (),
     pub fn name_admin = local.node()?.run_command(&topic, Command::NameAdmin(person));
 
-    /// The private topics that this person founded, or whose owner key is here; without talks.
+    /// The private topics that this person founded, or whose owner key is on this device. Direct messages are left out.
     ///
     /// # Errors
     /// [`Code::NoNode`], [`Code::Database`].
@@ -557,30 +575,31 @@ requests! {
     "topic.owner_key" [] TopicOwnerKey { topic: TopicRef } -> String,
     pub(super) fn owner_key_text = local.node()?.export_owner_key(&topic);
 
-    /// Brings the owner key of a private topic to this device.
+    /// Stores the owner key of a private topic on this device. `key` is the text that `topic.owner_key` returns.
     ///
     /// # Errors
-    /// [`Code::Ticket`] if the text is no owner key, or that of another topic; those of
+    /// [`Code::Ticket`] if the text is not an owner key, or is that of another topic; those of
     /// [`remove_member`](Self::remove_member).
     "topic.take_owner_key" [] TopicTakeOwnerKey { topic: TopicRef, key: String } -> (),
     pub fn take_owner_key = local.node()?.take_owner_key(&topic, &Zeroizing::new(key));
 
-    /// Deletes the owner key of a private topic on this device. The caller has kept it.
+    /// Deletes the owner key of a private topic on this device. The caller must have saved a copy first.
     ///
     /// # Errors
     /// Those of [`remove_member`](Self::remove_member).
     "topic.forget_owner_key" [] TopicForgetOwnerKey { topic: TopicRef } -> (),
     pub fn forget_owner_key = local.node()?.forget_owner_key(&topic);
 
-    /// Joins again with the owner key on this device and a new member key. Once it has compared logs with
-    /// another person, the node revokes all invites and removes the owner's other member keys.
+    /// Lets an owner whose member key was lost or stolen join again with a new one, by the owner key on this device.
+    /// Once the node has compared membership logs with another person, it revokes all invites and removes the owner's
+    /// other member keys.
     ///
     /// # Errors
     /// [`Code::Refused`] without the owner key; [`Code::NotJoined`], [`Code::NoNode`].
     "topic.return" [Window] TopicReturn { topic: TopicRef } -> TopicView,
     pub fn return_as_owner = local.node()?.return_as_owner(&topic);
 
-    /// Finishes an owner's return without waiting for another member's answer, if this device knows of no other person.
+    /// Finishes `topic.return` without waiting for another member's answer, if this device knows of no other person.
     /// Anybody who has joined without its knowledge is shut out. Does nothing if no return is waiting.
     ///
     /// # Errors
@@ -611,17 +630,19 @@ requests! {
 
     // Public topics with a founder
 
-    /// The hosts and the page of a public topic, and the reader's role; `None` without a founder.
+    /// The founder, moderators, description and pinned posts of a public topic, and the reader's role; `None` without a
+    /// founder.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "community" [Window, Browser] Community { topic: TopicRef } -> Option<CommunityView>,
     pub fn community = local.show_community(&topic);
 
-    /// Follows a founder on all devices of this person, or with `None` goes back to the plain topic.
+    /// Follows a founder on all devices of this person, or with `None` goes back to the topic without moderation.
     ///
     /// # Errors
-    /// [`Code::Refused`] for a private topic; [`Code::NotJoined`], [`Code::Network`], [`Code::DiskFull`] and its kin.
+    /// [`Code::Refused`] for a private topic; [`Code::NotJoined`], [`Code::Network`], [`Code::DiskFull`] and other
+    /// storage errors.
     "community.set_founder" [Window, Browser] CommunitySetFounder {
         topic: TopicRef,
         #[serde(default)] founder: Option<AuthorId>,
@@ -637,9 +658,9 @@ requests! {
     pub fn candidates = local.list_candidates(&topic);
 
     /// Founds a community: makes this person the founder, welcomes `people`, and sets the description unless it is
-    /// blank. With `inherits`, it takes over the earlier founder's pins, hidden people and hidden posts, and without
-    /// `about` the description. With an `announcement`, it posts that text and the link, if others have written in
-    /// the topic. After a failure, it can be repeated.
+    /// blank. With `inherits`, it takes over the earlier founder's pins, hidden people and hidden posts, and also their
+    /// description unless `about` is given. With an `announcement`, it posts that text with a link that names the new
+    /// founder, if others have written in the topic. After a failure, it can be repeated.
     ///
     /// # Errors
     /// Those of [`set_founder`](Self::set_founder), [`set_about`](Self::set_about) and [`post`](Self::post).
@@ -667,14 +688,15 @@ requests! {
     "community.set_about" [Window, Browser] CommunitySetAbout { topic: TopicRef, about: String } -> (),
     pub fn set_about = local.node()?.set_about(&topic, &about);
 
-    /// Welcomes or hides people as a host, or names moderators as the founder. Returns how many got a new role.
+    /// Approves or hides people, which the founder and moderators may do, or names moderators, which only the founder
+    /// may. `word` says which. Returns how many got a new role.
     ///
     /// # Errors
     /// [`Code::Refused`] for anybody else, and for hiding a host; those of [`post`](Self::post).
     "community.label" [Window, Browser] CommunityLabel { topic: TopicRef, people: Vec<AuthorId>, word: Word } -> usize,
     pub fn label = local.node()?.label_people(&topic, people, word);
 
-    /// Hides a post as a host, or shows it again.
+    /// Hides a post, or shows it again. Only the founder and moderators may.
     ///
     /// # Errors
     /// [`Code::Refused`] for anybody else; [`Code::NoEvent`]; those of [`post`](Self::post).
@@ -684,7 +706,7 @@ requests! {
     /// What would change if the founder ended a moderator's role. Nothing changes.
     ///
     /// # Errors
-    /// [`Code::Refused`] for who is not the founder; [`Code::NotFound`] if the person is no moderator.
+    /// [`Code::Refused`] unless the user is the founder; [`Code::NotFound`] if the person is not a moderator.
     "community.dismissal" [Window, Browser] CommunityDismissal { topic: TopicRef, person: AuthorId } -> DismissalView,
     pub fn dismissal = local.stored().preview_dismissal(&topic, person);
 
@@ -696,8 +718,8 @@ requests! {
     "community.dismiss" [Window, Browser] CommunityDismiss { topic: TopicRef, person: AuthorId, keeps_labels: bool } -> (),
     pub fn dismiss = local.node()?.dismiss_moderator(&topic, person, keeps_labels);
 
-    /// The other founders whom the user could follow in a public topic: those who have posted their link there, or have
-    /// approved the user. They are in the order in which they were first seen.
+    /// The other founders whom the user could follow in a public topic: those who have posted a link there that names
+    /// them as founder, or have approved the user. They are in the order in which they were first seen.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
@@ -734,7 +756,7 @@ requests! {
 
     // Devices and talks
 
-    /// The devices of this person, as the private topics know them.
+    /// The user's devices, as the membership logs of the private topics list them.
     ///
     /// # Errors
     /// [`Code::NoNode`], [`Code::Closed`].
@@ -745,8 +767,8 @@ requests! {
     /// and before it gets the account's key.
     ///
     /// # Errors
-    /// [`Code::Refused`] if only another device can do this; [`Code::NoNode`], [`Code::DiskFull`] and its
-    /// kin.
+    /// [`Code::Refused`] if only another device can do this; [`Code::NoNode`], [`Code::DiskFull`] and other storage
+    /// errors.
     "device.add" [] DeviceAdd { device: DeviceId, peer_id: PeerId } -> DeviceAdmission,
     pub fn add_device = local.node()?.add_device(device, peer_id);
 
@@ -764,30 +786,31 @@ requests! {
     "device.rename" [Window] DeviceRename { #[serde(default)] peer_id: Option<PeerId>, name: String } -> (),
     pub fn rename_device = local.node()?.rename_device(peer_id, &name);
 
-    /// Puts a device of this person out of every private topic, now and later. `device.list` then has the
-    /// checklist.
+    /// Removes one of the user's devices from every private topic, now and later. `device.list` then has a checklist of
+    /// what is left to do.
     ///
     /// # Errors
-    /// [`Code::NotFound`] if it has no place in any; [`Code::Refused`] for this device;
-    /// [`Code::NoNode`], [`Code::DiskFull`] and its kin.
+    /// [`Code::NotFound`] if it has access to none; [`Code::Refused`] for this device; [`Code::NoNode`],
+    /// [`Code::DiskFull`] and other storage errors.
     "device.remove" [Window] DeviceRemove { peer_id: PeerId, #[serde(default)] loss: Loss } -> DeviceRemovedView,
     pub fn remove_device = local.node()?.remove_device(peer_id, loss);
 
     /// Opens the direct message with a person, a private topic of two. If they have asked for one, this accepts their
     /// request. Otherwise it is founded, and they are asked through a topic that both share. With the user's own key,
-    /// it opens their notes. After a theft, the request waits while the thief may read every shared private topic, and
-    /// goes through a public topic only with `through_public`.
+    /// it opens their notes. After a theft, a thief who can read the request could join in the other person's place. So
+    /// the request waits while the stolen device may read every shared private topic, and goes through a public topic
+    /// only with `through_public`.
     ///
     /// # Errors
-    /// [`Code::NotConfirmed`] if it needs that, [`Code::NotFound`] if they share no topic, [`Code::Refused`]
-    /// for too many requests, [`Code::NoNode`], and those of the disk.
+    /// [`Code::NotConfirmed`] if it needs `through_public`, [`Code::NotFound`] if they share no topic,
+    /// [`Code::Refused`] for too many requests, [`Code::NoNode`], and storage errors.
     "talk" [Window, Browser] Talk { person: AuthorId, #[serde(default)] through_public: bool } -> TopicView,
     pub fn talk_with = local.node()?.open_talk(person, through_public);
 
-    /// Records that the user has seen the first messages of a direct message, up to this time.
+    /// Records that the user has seen the messages that came with the request for a direct message, up to this time.
     ///
     /// # Errors
-    /// [`Code::NotJoined`], [`Code::NoNode`], and those of the disk.
+    /// [`Code::NotJoined`], [`Code::NoNode`], and storage errors.
     "talk.seen" [Window, Browser] TalkSeen { topic: TopicRef, until: UnixMs } -> (),
     pub fn mark_lines_seen = local.node()?.mark_messages_seen(&topic, until);
 
@@ -799,7 +822,7 @@ requests! {
     "request.list" [Window, Browser] TalkList -> Vec<RequestView>,
     pub fn requests = local.stored().list_requests();
 
-    /// The requests and personal invites from this device that have no receipt.
+    /// The requests and personal invites from this device whose recipient has not confirmed them.
     ///
     /// # Errors
     /// [`Code::Database`].
@@ -809,8 +832,7 @@ requests! {
     /// Joins the topic to which a request invites.
     ///
     /// # Errors
-    /// [`Code::NotFound`] if it has ended, [`Code::NoNode`], and
-    /// those of the disk.
+    /// [`Code::NotFound`] if it has expired, [`Code::NoNode`], and storage errors.
     "request.accept" [Window, Browser] TalkAccept {
         id: EventId,
         #[serde(default)] local_name: Option<TopicName>,
@@ -826,13 +848,15 @@ requests! {
 
     // Writing
 
-    /// Posts, or answers the post `reply_to`. The node copies the `files` before it answers; with files the
-    /// text may be empty. No front end may name any. `timer_ms` is the timer that the user was shown, 0 for none.
+    /// Posts, or answers the post `reply_to`. The node copies the `files` before it answers; with files the text may be
+    /// empty. The page may not pass `files`, since they are paths on the disk. `timer_ms` is the timer for disappearing
+    /// messages that the user was shown, 0 for none. If it is given, the post is refused when the timer has changed
+    /// since.
     ///
     /// # Errors
     /// Those of [`post`](Self::post), [`reply`](Self::reply) and [`inspect_file`](Self::inspect_file);
-    /// [`Code::Refused`] for unchanged bytes with a location, unless `with_location` allows it;
-    /// [`Code::Conflict`] if the topic has another timer by now.
+    /// [`Code::Refused`] for a file that would be sent with the location in its metadata, unless `with_location` allows
+    /// it; [`Code::Conflict`] if the topic has another timer by now.
     "post" [Window, Browser] Post {
         topic: TopicRef,
         text: String,
@@ -846,8 +870,8 @@ requests! {
     /// timer of that topic that the user was shown, 0 for none.
     ///
     /// # Errors
-    /// [`Code::Refused`] if it would leave a private topic, or has an end; [`Code::NoEvent`] also where it was deleted;
-    /// those of [`publish_with_timer`](Self::publish_with_timer).
+    /// [`Code::Refused`] if it would copy a post out of a private topic, or the post is a disappearing message;
+    /// [`Code::NoEvent`] also if the post was deleted; those of [`publish_with_timer`](Self::publish_with_timer).
     "quote" [Window, Browser] Quote {
         topic: TopicRef,
         id: EventId,
@@ -861,9 +885,9 @@ requests! {
     /// `timer_ms` is the timer of `into` that the user was shown, 0 for none.
     ///
     /// # Errors
-    /// [`Code::NotConfirmed`] from a private topic into a public one, unless `to_public` allows it;
-    /// [`Code::Refused`] for a post with an end, and for a file with a location, unless `with_location` allows it;
-    /// [`Code::FileNotHere`]; [`Code::NoEvent`] also where it was deleted; those of
+    /// [`Code::NotConfirmed`] from a private topic into a public one, unless `to_public` allows it; [`Code::Refused`]
+    /// for a disappearing message, and for a file with a location in its metadata, unless `with_location` allows it;
+    /// [`Code::FileNotHere`]; [`Code::NoEvent`] also if the post was deleted; those of
     /// [`publish_with_timer`](Self::publish_with_timer).
     "forward" [Window, Browser] Forward {
         topic: TopicRef,
@@ -876,44 +900,44 @@ requests! {
     } -> PostView,
     pub fn forward_with_timer = local.node()?.forward_post(&topic, id, &into, file, Consent { to_public, with_location, timer_ms });
 
-    /// Pins a post of a private topic, or as the founder of a public one, or unpins it. `None` if it was so already.
+    /// Pins or unpins a post. In a public topic, only the founder may. Returns `None` if that changes nothing.
     ///
     /// # Errors
-    /// [`Code::Refused`] in a public topic for who is not its founder, and for a fourth pin;
-    /// [`Code::NoEvent`] also where it was deleted; those of [`post`](Self::post).
+    /// [`Code::Refused`] in a public topic unless the user is its founder, and for a fourth pin; [`Code::NoEvent`] also
+    /// if the post was deleted; those of [`post`](Self::post).
     "pin.set" [Window, Browser] PinSet { topic: TopicRef, id: EventId, is_pinned: bool } -> Option<SentView>,
     pub fn set_pin = local.node()?.set_pin(&topic, id, is_pinned);
 
-    /// The pinned posts of a private topic or a founder, newest first, without deleted ones and those of muted authors.
+    /// The pinned posts of a private or a moderated topic, newest first, without deleted ones and those of muted
+    /// authors.
     ///
     /// # Errors
     /// [`Code::Refused`] without a founder; [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "pin.list" [Window, Browser] PinList { topic: TopicRef } -> Vec<PostView>,
     pub fn pins = local.list_pins(&topic);
 
-    /// Gives an own post of the topic another text.
+    /// Replaces the text of one of the user's posts.
     ///
     /// # Errors
-    /// [`Code::NotYours`], [`Code::NoEvent`] also where it was deleted, and those of
-    /// [`post`](Self::post).
+    /// [`Code::NotYours`], [`Code::NoEvent`] also if the post was deleted, and those of [`post`](Self::post).
     "edit" [Window, Browser] Edit { topic: TopicRef, id: EventId, text: String } -> SentView,
     pub fn edit = local.node()?.edit_post(&topic, id, &text);
 
-    /// Reacts to a post of the topic with a sign or a short word.
+    /// Reacts to a post of the topic with an emoji or a short word.
     ///
     /// # Errors
     /// [`Code::Refused`] if it is neither; [`Code::NoEvent`], and those of [`post`](Self::post).
     "react" [] React { topic: TopicRef, id: EventId, content: String } -> SentView,
     pub fn react = local.node()?.react_to_post(&topic, id, &content);
 
-    /// Reacts, or deletes the own reaction with the same content. Returns the post as it is then.
+    /// Reacts, or deletes the user's reaction with the same content. Returns the post as it is then.
     ///
     /// # Errors
     /// Those of [`react`](Self::react).
     "react.toggle" [Window, Browser] ReactToggle { topic: TopicRef, id: EventId, content: String } -> PostView,
     pub fn toggle_reaction(client) = composed::toggle_reaction(client, &topic, id, &content);
 
-    /// Asks everybody to delete an own event of the topic: a post or a reaction.
+    /// Asks everybody to delete one of the user's events in the topic: a post or a reaction.
     ///
     /// # Errors
     /// [`Code::NotYours`], [`Code::NoEvent`], and those of [`post`](Self::post).
@@ -933,7 +957,7 @@ requests! {
     /// Saves a draft on this node. An empty text clears it, and erases it from the disk.
     ///
     /// # Errors
-    /// [`Code::TooLong`], [`Code::NotJoined`], [`Code::NoNode`], [`Code::DiskFull`] and its kin.
+    /// [`Code::TooLong`], [`Code::NotJoined`], [`Code::NoNode`], [`Code::DiskFull`] and other storage errors.
     "draft.set" [Window, Browser] DraftSet {
         topic: TopicRef,
         #[serde(default)] thread: Option<EventId>,
@@ -943,7 +967,7 @@ requests! {
 
     // Reading
 
-    /// Posts of a topic, newest first; also of one that was left, as long as they are here.
+    /// The posts of a topic, newest first. It also works in a topic that was left, until that is erased.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::NoEvent`], [`Code::Database`].
@@ -976,23 +1000,22 @@ requests! {
     } -> Arrivals,
     pub fn arrivals = local.list_arrivals(&topic, after, limit, scope);
 
-    /// A post and the answers in its thread, oldest first; of more than `PAGE_POSTS_MAX` answers
-    /// the newest. Empty if the topic holds none of it.
+    /// A post and the answers in its thread, oldest first. Of more than `PAGE_POSTS_MAX` answers, only the newest are
+    /// returned. Empty if the topic holds none of it.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "thread" [Window, Browser] Thread { topic: TopicRef, id: EventId } -> Vec<PostView>,
     pub fn thread = local.read_thread(&topic, id, scope);
 
-    /// Those of the ids that are posts which the topic holds, in any order; at most
-    /// `PAGE_POSTS_MAX`.
+    /// The posts of the topic that have these ids, in any order, and at most `PAGE_POSTS_MAX`. Unknown ids are skipped.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "posts" [Window, Browser] Posts { topic: TopicRef, ids: Vec<EventId> } -> Vec<PostView>,
     pub fn posts = local.get_posts(&topic, ids, scope);
 
-    /// Which people have confirmed an own event: a post, a reaction or a write.
+    /// Which people have confirmed one of the user's events: a post, a reaction or a write.
     ///
     /// # Errors
     /// [`Code::NoEvent`], [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
@@ -1007,15 +1030,14 @@ requests! {
     "find_post" [] FindPost { topic: TopicRef, id: EventRef } -> PostView,
     pub fn find_post = local.find_post(&topic, id, scope);
 
-    /// Posts that match, newest first. A post is found from the moment on at which it is stored.
+    /// The posts that match a search, newest first. A post can be found as soon as it is stored.
     ///
     /// # Errors
     /// [`Code::Query`], [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "search" [Window, Browser] Search(query: FindQuery) -> Vec<FoundView>,
     pub fn search = local.search_posts(&query, scope);
 
-    /// What others wrote for this author in all joined topics, newest first: mentions, answers and
-    /// reactions.
+    /// What others have addressed to the user in all joined topics, newest first: mentions, answers and reactions.
     ///
     /// # Errors
     /// [`Code::Database`].
@@ -1025,15 +1047,15 @@ requests! {
     /// Marks items of the inbox as read on all devices: these, and all that arrived up to `until`.
     ///
     /// # Errors
-    /// [`Code::Request`] for more than `INBOX_MARKS_MAX` ids; [`Code::NoNode`], [`Code::DiskFull`] and
-    /// its kin.
+    /// [`Code::Request`] for more than `INBOX_MARKS_MAX` ids; [`Code::NoNode`], [`Code::DiskFull`] and other storage
+    /// errors.
     "inbox.mark_read" [Window, Browser] InboxMarkRead {
         #[serde(default)] ids: Vec<String>,
         #[serde(default)] until: Option<UnixMs>,
     } -> (),
     pub fn mark_inbox_read = local.node()?.mark_inbox_read(ids, until, scope);
 
-    /// Those of these posts that notify under the topic's preferences, oldest first.
+    /// Those of these posts that cause a notification under the topic's preferences, oldest first.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
@@ -1047,11 +1069,11 @@ requests! {
     "unread" [] Unread -> UnreadView,
     pub fn unread = local.stored().count_unread(scope);
 
-    /// Marks a topic as read up to and including this post. With `seen`, posts that arrived late and lie before it stay
-    /// unread unless `seen` names them.
+    /// Marks a topic as read up to and including this post. A post that arrived late may sort before it without having
+    /// been on the screen. If `seen` is given, such posts stay unread unless it lists them.
     ///
     /// # Errors
-    /// [`Code::NotJoined`], [`Code::NoEvent`], [`Code::ReadOnly`] and its kin.
+    /// [`Code::NotJoined`], [`Code::NoEvent`], [`Code::ReadOnly`] and other storage errors.
     "mark_read" [Window, Browser] MarkRead {
         topic: TopicRef,
         up_to: EventId,
@@ -1059,7 +1081,8 @@ requests! {
     } -> (),
     pub fn mark_seen = local.mark_read(&topic, up_to, seen);
 
-    /// Up to `limit` late posts, oldest first: unread ones that lie before a post that was read.
+    /// Up to `limit` unread posts that arrived late, and so sort before a post that was already read. The oldest comes
+    /// first.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
@@ -1076,16 +1099,16 @@ requests! {
     /// Bookmarks a post. Returns whether it had no bookmark before.
     ///
     /// # Errors
-    /// [`Code::NoEvent`] also where it was deleted; [`Code::NotJoined`], [`Code::Ambiguous`],
-    /// [`Code::Database`] and its kin.
+    /// [`Code::NoEvent`] also if the post was deleted; [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`] and
+    /// other storage errors.
     "bookmark.add" [Window, Browser] BookmarkAdd { topic: TopicRef, id: EventId } -> bool,
     pub fn add_bookmark = local.add_bookmark(&topic, id);
 
     /// Removes a bookmark. Returns the full id of its post.
     ///
     /// # Errors
-    /// [`Code::NoEvent`] if the reader keeps no such post, [`Code::Ambiguous`] if there are several,
-    /// [`Code::Database`] and its kin.
+    /// [`Code::NoEvent`] if the user has no such bookmark, [`Code::Ambiguous`] if there are several, [`Code::Database`]
+    /// and other storage errors.
     "bookmark.remove" [Window, Browser] BookmarkRemove { id: EventRef } -> EventId,
     pub fn remove_bookmark = local.remove_bookmark(id);
 
@@ -1164,18 +1187,18 @@ requests! {
     "file.show" [] FileShow { topic: TopicRef, file: FileId } -> FileDetails,
     pub fn file = local.show_file(&topic, file);
 
-    /// Tells the node that up to 256 files are on the screen. It fetches those that need no confirmation, and `file`
-    /// events follow. Files that no event names are left out.
+    /// Tells the node that up to 256 files are on the screen. It fetches those that it may fetch without asking the
+    /// user, and `file` events follow. Files that no event names are left out.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "file.look" [Window, Browser] FileLook { topic: TopicRef, files: Vec<FileId> } -> Vec<FileProgress>,
     pub fn look_at_files = local.look_at_files(&topic, files);
 
-    /// Sets whether `file.look` fetches and shows the pictures of an author who is no contact, on all devices.
+    /// Sets whether `file.look` fetches and shows the pictures of an author who is not a contact, on all devices.
     ///
     /// # Errors
-    /// [`Code::NoNode`], [`Code::DiskFull`] and its kin.
+    /// [`Code::NoNode`], [`Code::DiskFull`] and other storage errors.
     "file.show_always" [Window, Browser] FileShowAlways { author: AuthorId, is_shown: bool } -> (),
     pub fn show_files_of = local.node()?.show_files_of(author, is_shown);
 
@@ -1186,8 +1209,9 @@ requests! {
     "file.shown_authors" [Window, Browser] FileShownAuthors -> Vec<AuthorView>,
     pub fn shown_authors = local.stored().list_shown_authors();
 
-    /// Begins or resumes fetching a file, and returns at once. `file` events follow. The node goes on after a
-    /// restart, until the file is here or `file.stop` is called. A hidden file is hidden no longer.
+    /// Begins or resumes fetching a file, and returns at once. `file` events follow. The node goes on after a restart,
+    /// until the file is here or `file.stop` is called. A stranger's file that was hidden until the user asked for it
+    /// is now shown.
     ///
     /// # Errors
     /// [`Code::Refused`] if it was forgotten; [`Code::NotFound`], [`Code::NotJoined`], [`Code::NoNode`].
@@ -1197,30 +1221,31 @@ requests! {
     /// Stops fetching a file. Its pieces stay.
     ///
     /// # Errors
-    /// [`Code::NotFound`], [`Code::NotJoined`], [`Code::DiskFull`] and its kin.
+    /// [`Code::NotFound`], [`Code::NotJoined`], [`Code::DiskFull`] and other storage errors.
     "file.stop" [Window, Browser] FileStop { topic: TopicRef, file: FileId } -> FileProgress,
     pub fn stop_file = local.stop_file(&topic, file);
 
-    /// Sets whether a file stays when room is made, and is in backups. A file that is to be kept is fetched.
+    /// Sets whether a file is kept: never evicted to free space, and included in backups. A file that is to be kept is
+    /// fetched.
     ///
     /// # Errors
-    /// [`Code::Refused`] if it was forgotten; [`Code::NotFound`], [`Code::NotJoined`], [`Code::DiskFull`] and
-    /// its kin.
+    /// [`Code::Refused`] if it was forgotten; [`Code::NotFound`], [`Code::NotJoined`], [`Code::DiskFull`] and other
+    /// storage errors.
     "file.keep" [Window, Browser] FileKeep { topic: TopicRef, file: FileId, is_kept: bool } -> FileProgress,
     pub fn keep_file = local.keep_file(&topic, file, is_kept);
 
-    /// Keeps and fetches the files that a topic's posts and entries have now, or keeps none of them any longer.
+    /// Keeps and fetches the files that a topic's posts and entries have now, or with `is_kept` off stops keeping them.
     /// It leaves out forgotten files and the posts of muted authors.
     ///
     /// # Errors
-    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::DiskFull`] and its kin.
+    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::DiskFull`] and other storage errors.
     "file.keep_topic" [] FileKeepTopic { topic: TopicRef, is_kept: bool } -> KeptFiles,
     pub fn keep_topic_files = local.keep_topic_files(&topic, is_kept, scope);
 
     /// Removes a file from this device, which never fetches, shows or serves it again, whoever posts it.
     ///
     /// # Errors
-    /// [`Code::NotFound`], [`Code::NotJoined`], [`Code::DiskFull`] and its kin.
+    /// [`Code::NotFound`], [`Code::NotJoined`], [`Code::DiskFull`] and other storage errors.
     "file.forget" [Window, Browser] FileForget { topic: TopicRef, file: FileId } -> FileProgress,
     pub fn forget_file = local.forget_file(&topic, file);
 
@@ -1228,7 +1253,7 @@ requests! {
     /// posted too. Returns how many they are.
     ///
     /// # Errors
-    /// [`Code::DiskFull`] and its kin.
+    /// [`Code::DiskFull`] and other storage errors.
     "file.forget_author" [Window, Browser] FileForgetAuthor { author: AuthorId } -> usize,
     pub fn forget_files_of = local.forget_files_of(author);
 
@@ -1242,7 +1267,7 @@ requests! {
     /// Lets a forgotten file be fetched again. Returns whether it was forgotten.
     ///
     /// # Errors
-    /// [`Code::DiskFull`] and its kin.
+    /// [`Code::DiskFull`] and other storage errors.
     "file.unforget" [Window, Browser] FileUnforget { file: FileId } -> bool,
     pub fn unforget_file = local.unforget_file(file);
 
@@ -1262,8 +1287,8 @@ requests! {
     "file.play" [] FilePlay { topic: TopicRef, file: FileId } -> PlayableFile,
     pub fn playable_file = local.locate_playable_file(&topic, file);
 
-    /// The path of a read-only copy that another program may open. It is called `name`, or else what the first
-    /// post with these bytes calls them. Its bytes decide its ending.
+    /// The path of a read-only copy that another program may open. It is called `name`, or else what the first post
+    /// with these bytes calls them. Its extension is chosen from its content.
     ///
     /// # Errors
     /// [`Code::Refused`] unless it is a picture, a video, sound, a PDF or plain text; those of
@@ -1275,7 +1300,7 @@ requests! {
     } -> String,
     pub fn copy_for_opening = local.copy_for_opening(&topic, file, name);
 
-    /// The path of a JPEG or PNG that the node has made of a picture that is here for this topic.
+    /// The path of a JPEG or PNG that the node has made as the preview of a picture in this topic.
     ///
     /// # Errors
     /// [`Code::Refused`] if it is hidden; [`Code::NoPicture`], [`Code::FileNotHere`], [`Code::DiskFull`].
@@ -1285,7 +1310,7 @@ requests! {
     /// The picture in the event that a file of a post names as its `small_copy`, encoded anew.
     ///
     /// # Errors
-    /// [`Code::NotFound`] unless its post names it now; [`Code::NoPicture`].
+    /// [`Code::NotFound`] unless a post still refers to that event; [`Code::NoPicture`].
     "file.small_copy" [] FileSmallCopy { topic_id: TopicId, id: EventId } -> SmallCopyView,
     pub fn small_copy = local.show_small_copy(topic_id, id);
 
@@ -1296,35 +1321,35 @@ requests! {
     "file.usage" [Window, Browser] FileUsage -> FileUsage,
     pub fn file_usage = local.stored().measure_file_usage();
 
-    /// The files that no other device is known to have, and that would go with a topic, or without `topic`
-    /// with the profile. The topic may be one that was left.
+    /// The files that no other device is known to have, and that would be lost if `topic` were erased. Without `topic`,
+    /// those that would be lost with the whole profile. The topic may be one that was left.
     ///
     /// # Errors
     /// [`Code::NotJoined`] if nothing of the topic is here; [`Code::Ambiguous`], [`Code::Database`].
     "file.only_here" [Window] FileOnlyHere { #[serde(default)] topic: Option<TopicRef> } -> FileTotal,
     pub fn files_only_here = local.stored().count_files_only_here(topic.as_ref());
 
-    /// This person's files that are not here, and that no device but this other one is known to have.
+    /// The user's files that only their device `peer_id` is known to have, and that would be lost with it.
     ///
     /// # Errors
     /// [`Code::Database`].
     "file.only_on" [Window] FileOnlyOn { peer_id: PeerId } -> FileTotal,
     pub fn files_only_on = local.stored().count_files_only_on(peer_id);
 
-    /// The photos of people and private topics that are here. A `read` event with `changed: "photos"` says
-    /// when to ask again.
+    /// The profile photos of people and the photos of private topics that this device has. A `read` event with
+    /// `changed: "photos"` says when to ask again.
     ///
     /// # Errors
     /// [`Code::NoNode`], [`Code::Database`].
     "photo.list" [Window, Browser] PhotoList -> PhotosView,
     pub fn photos = local.node()?.list_photos();
 
-    /// Sets the photo of a private topic, or without a topic the user's own. `path` is absolute. Without a
+    /// Sets the photo of a private topic, or without a topic the user's profile photo. `path` is absolute. Without a
     /// `crop`, the photo is the middle of the picture.
     ///
     /// # Errors
-    /// [`Code::NoPicture`]; [`Code::Refused`] for who is no admin, and for a talk; [`Code::NotPrivate`],
-    /// [`Code::NotFound`], [`Code::NoNode`], [`Code::DiskFull`] and its kin.
+    /// [`Code::NoPicture`]; [`Code::Refused`] unless the user is an admin, and for a direct message;
+    /// [`Code::NotPrivate`], [`Code::NotFound`], [`Code::NoNode`], [`Code::DiskFull`] and other storage errors.
     "photo.set" [] PhotoSet {
         #[serde(default)] topic: Option<TopicRef>,
         path: String,
@@ -1332,7 +1357,7 @@ requests! {
     } -> (),
     pub fn set_photo = local.node()?.set_photo(topic.as_ref(), Some((&path, crop.unwrap_or(Crop::MIDDLE))));
 
-    /// Removes the photo of a private topic, or without a topic the user's own.
+    /// Removes the photo of a private topic, or without a topic the user's profile photo.
     ///
     /// # Errors
     /// Those of [`set_photo`](Self::set_photo).
@@ -1352,8 +1377,8 @@ requests! {
     /// node they are recorded, and the next node publishes them.
     ///
     /// # Errors
-    /// [`Code::Profile`]; those of [`post`](Self::post): then topics that were not told are told
-    /// by the next node.
+    /// [`Code::Profile`]; those of [`post`](Self::post): the topics that did not get the profile then get it at the
+    /// node's next start.
     "set_profile" [Window, Browser] SetProfile { name: String, about: Option<String> } -> ProfileView,
     pub fn set_profile = local.set_profile(&name, about.as_deref());
 
@@ -1381,7 +1406,7 @@ requests! {
     /// Gives a person a name on all devices of the user, or removes it. Nobody else sees it.
     ///
     /// # Errors
-    /// [`Code::Usage`] unless it is one short line; [`Code::NoNode`], [`Code::DiskFull`] and its kin.
+    /// [`Code::Usage`] unless it is one short line; [`Code::NoNode`], [`Code::DiskFull`] and other storage errors.
     "contact.set_nickname" [Window, Browser] ContactSetNickname {
         author: AuthorId,
         #[serde(default)] nickname: Option<String>,
@@ -1400,14 +1425,14 @@ requests! {
     /// before.
     ///
     /// # Errors
-    /// [`Code::Database`] and its kin.
+    /// [`Code::Database`] and other storage errors.
     "mute" [Window, Browser] Mute { author: AuthorId } -> bool,
     pub fn mute = local.set_muted(author, true);
 
     /// Shows this author again. Returns whether they were muted.
     ///
     /// # Errors
-    /// [`Code::Database`] and its kin.
+    /// [`Code::Database`] and other storage errors.
     "unmute" [Window, Browser] Unmute { author: AuthorId } -> bool,
     pub fn unmute = local.set_muted(author, false);
 
@@ -1433,10 +1458,10 @@ requests! {
     "typing" [Window, Browser] Typing { topic: TopicRef, is_typing: bool } -> (),
     pub fn set_typing = local.node()?.set_typing(&topic, is_typing);
 
-    /// Sets whether this device sends and shows typing. It does until this says otherwise.
+    /// Sets whether this device sends and shows typing indicators. They are on by default.
     ///
     /// # Errors
-    /// [`Code::NoNode`], [`Code::DiskFull`] and its kin.
+    /// [`Code::NoNode`], [`Code::DiskFull`] and other storage errors.
     "typing.share" [Window, Browser] TypingShare { is_on: bool } -> (),
     pub fn share_typing = local.node()?.share_typing(is_on);
 
@@ -1448,17 +1473,18 @@ requests! {
     "active" [Window, Browser] Active { is_active: bool } -> (),
     pub fn set_active = local.node()?.set_active(is_active);
 
-    /// Sets whether this device sends and shows read marks. It does until this says otherwise.
+    /// Sets whether this device tells others how far the user has read, and shows how far they have. It is on by
+    /// default.
     ///
     /// # Errors
-    /// [`Code::NoNode`], [`Code::DiskFull`] and its kin.
+    /// [`Code::NoNode`], [`Code::DiskFull`] and other storage errors.
     "reading.share" [Window, Browser] ReadingShare { is_on: bool } -> (),
     pub fn share_reading = local.node()?.share_reading(is_on);
 
     // Long operations
 
-    /// Starts a backup into a new file, which the node writes. The passphrase has at least 12 characters.
-    /// With `all_files` it holds everybody's files, not only the own and the kept ones.
+    /// Starts a backup into a new file, which the node writes. The passphrase has at least 12 characters. With
+    /// `all_files` it holds everybody's files, not only the user's own and those marked as kept.
     ///
     /// # Errors
     /// [`Code::Usage`] for a short passphrase or a file that exists; [`Code::Busy`] while another backup
@@ -1534,12 +1560,13 @@ requests! {
     "pairing.start" [Window] PairingStart { #[serde(default)] kind: Option<DeviceKind> } -> PairingOffer,
     pub fn start_pairing = local.start_pairing(kind.unwrap_or(DeviceKind::Limited));
 
-    /// Starts an export of a topic, or of all, into a new or empty folder. In any scope it holds what the person
-    /// would see. Without a node it sends no events, and `operation.list` has its progress.
+    /// Starts an export of a topic, or of all, into a new or empty folder. Whatever the client's scope, it holds what
+    /// the app would show the user. Without a node it sends no events, and `operation.list` has its progress.
     ///
     /// # Errors
-    /// [`Code::Refused`] for the devices' topic; [`Code::NotJoined`], [`Code::Ambiguous`]. The operation fails with
-    /// [`Code::Usage`] if the folder holds something, and with [`Code::DiskFull`] and its kin.
+    /// [`Code::Refused`] for the hidden topic through which the user's devices sync; [`Code::NotJoined`],
+    /// [`Code::Ambiguous`]. The operation fails with [`Code::Usage`] if the folder holds something, and with
+    /// [`Code::DiskFull`] and other storage errors.
     "export.start" [Window] ExportStart {
         #[serde(default)] topic: Option<TopicRef>,
         folder: String,
@@ -1561,7 +1588,7 @@ requests! {
     "operation.result" [Window] OperationResult { id: u32 } -> Option<OperationResult>,
     pub fn operation_result = local.get_operation_result(id);
 
-    /// Asks an operation to undo what it began. It may still succeed, if it was about to.
+    /// Asks an operation to stop and undo its work. It may still succeed if it was about to finish.
     ///
     /// # Errors
     /// [`Code::NotFound`].
@@ -1570,8 +1597,8 @@ requests! {
 
     // Browsers
 
-    /// Makes a code that signs in one browser within ten minutes, and opens the port or the tunnel for it.
-    /// With `asks`, the browser then waits for `web.answer`.
+    /// Makes a code that signs in one browser within ten minutes, and opens the port or the tunnel for it. With `asks`,
+    /// a browser that uses the code must wait until the user allows it with `web.answer`.
     ///
     /// # Errors
     /// [`Code::NoNode`] unless a node keeps running; [`Code::Refused`] for a name that is taken, and for a
@@ -1586,36 +1613,36 @@ requests! {
     /// The state of a sign-in code, such as whether a browser has used it.
     ///
     /// # Errors
-    /// [`Code::Database`] and its kin.
+    /// [`Code::Database`] and other storage errors.
     "web.offer" [Window] WebOffer { id: u32 } -> OfferState,
     pub fn browser_offer = local.stored().browsers()?.offer_state(id);
 
     /// Allows the browser that has used a code, or ends the code.
     ///
     /// # Errors
-    /// [`Code::NotFound`] if no browser waits to be allowed; [`Code::DiskFull`] and its kin.
+    /// [`Code::NotFound`] if no browser waits to be allowed; [`Code::DiskFull`] and other storage errors.
     "web.answer" [Window] WebAnswer { id: u32, is_allowed: bool } -> (),
     pub fn answer_browser = local.answer_browser(id, is_allowed);
 
-    /// The signed-in browsers, and the signed-out ones that have open invites or newcomers.
+    /// The signed-in browsers, and the signed-out ones whose invites are still open or have let somebody in.
     ///
     /// # Errors
-    /// [`Code::Database`] and its kin.
+    /// [`Code::Database`] and other storage errors.
     "web.list" [Window] WebList -> BrowsersView,
     pub fn browsers = local.list_browsers();
 
     /// The browser that has this id or name.
     ///
     /// # Errors
-    /// [`Code::NotFound`], [`Code::Database`] and its kin.
+    /// [`Code::NotFound`], [`Code::Database`] and other storage errors.
     "web.show" [] WebShow { browser: String } -> BrowserView,
     pub fn browser = local.show_browser(&browser);
 
     /// Renames the browser that has this id or name.
     ///
     /// # Errors
-    /// [`Code::NotFound`], [`Code::Usage`]; [`Code::Refused`] for a name that is taken; [`Code::DiskFull`] and
-    /// its kin.
+    /// [`Code::NotFound`], [`Code::Usage`]; [`Code::Refused`] for a name that is taken; [`Code::DiskFull`] and other
+    /// storage errors.
     "web.rename" [Window] WebRename { browser: String, name: String } -> BrowserView,
     pub fn rename_browser = local.rename_browser(&browser, &name);
 
@@ -1623,8 +1650,8 @@ requests! {
     /// have joined by its invites. It stays listed if there are any, and while it has open invites.
     ///
     /// # Errors
-    /// [`Code::NotFound`], [`Code::DiskFull`] and its kin; with `close_invites`, [`Code::NoNode`] and, after
-    /// the browser is signed out, those of [`revoke`](Self::revoke).
+    /// [`Code::NotFound`], [`Code::DiskFull`] and other storage errors; with `close_invites`, [`Code::NoNode`] and,
+    /// after the browser is signed out, those of [`revoke`](Self::revoke).
     "web.remove" [Window] WebRemove { browser: String, #[serde(default)] close_invites: bool } -> BrowserView,
     pub fn remove_browser = local.remove_browser(&browser, close_invites);
 
@@ -1635,7 +1662,7 @@ requests! {
     "web.end_codes" [Window] WebEndCodes -> usize,
     pub fn end_browser_codes = local.stored().browsers()?.end_codes();
 
-    /// Looks at the port for browsers, its certificate and its public address; `None` if nobody needs it.
+    /// Checks the port for browsers, its certificate and its public address; `None` if nobody needs it.
     ///
     /// # Errors
     /// Why the port cannot be opened, or could not be with these settings.
@@ -1668,18 +1695,19 @@ requests! {
     /// Runs the checks of `kukuri doctor` in the node's process. They take seconds if the network fails.
     ///
     /// # Errors
-    /// [`Code::NoNode`]; [`Code::Refused`] from a throw-away node. A failed check is no error.
+    /// [`Code::NoNode`]; [`Code::Refused`] from a node with a temporary profile. A failed check is no error.
     "doctor" [] Doctor -> ChecksView,
     pub fn run_checks = local.run_checks();
 
-    /// What has to be mended first for a topic whose `explain` shows this cause, or none.
+    /// Finds the first thing to mend for a topic that does not connect. `shown` is the cause that `explain` gave for
+    /// it, if any, which may be only the symptom of a problem with this machine or its network.
     ///
     /// # Errors
     /// Those of [`run_checks`](Self::run_checks).
     "doctor.cause" [] DoctorCause { #[serde(default)] shown: Option<Cause> } -> Conclusion,
     pub fn root_cause = local.find_root_cause(shown);
 
-    /// Looks for members of every topic at once, as after a change of the network.
+    /// Searches for the members of every topic right now, as after a change of the network.
     ///
     /// # Errors
     /// [`Code::NoNode`], [`Code::Closed`].

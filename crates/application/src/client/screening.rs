@@ -4,8 +4,9 @@
 //! *newcomer*, or a person whom a moderator has *hidden*. For a client with [`Scope::Circle`], every answer and every
 //! event passes through here, so a use case may read everybody's posts without checking roles.
 //!
-//! Nothing by a hidden person passes. Of a newcomer, only what was asked for passes, such as a post by its id, an entry
-//! or a request. Their reactions do not, nor their name beside something else. What the user wrote is never removed.
+//! Nothing that a hidden person wrote passes. What a newcomer wrote passes only if it is the very thing that was asked
+//! for, such as a post by its id, a key-value entry or an invite. Their reactions are removed, and so is their name
+//! where it stands beside something else, as in a list of peers. What the user wrote is never removed.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -35,15 +36,15 @@ use crate::{
 /// The method that shows everybody's posts on purpose.
 const READ_ALL: &str = "read.all";
 
-/// Circles by the id of their plain topic.
+/// The roles in each moderated topic, by the topic's id.
 pub(super) type Circles = BTreeMap<TopicId, Arc<Circle>>;
 
-/// The roles by which something is screened.
+/// What screening needs to know: who the user is, and who has which role.
 #[derive(Clone, Copy)]
 pub(super) struct Screen<'a> {
     pub(super) me: AuthorId,
     pub(super) circles: &'a Circles,
-    /// The topic from which it comes.
+    /// The topic from which the screened value comes.
     pub(super) topic: Option<TopicId>,
 }
 
@@ -52,7 +53,7 @@ pub(super) struct Screen<'a> {
     note = "screen `{Self}` in client/screening.rs, or list it there under `unscreened!`"
 )]
 pub(super) trait Screened {
-    /// Whether it can hold anything of an outsider.
+    /// Whether this type can contain anything that an outsider wrote. If not, the roles need not be loaded.
     const IS_SCREENED: bool = true;
 
     /// Removes the parts that outsiders wrote. Returns `false` if all of it has to go.
@@ -88,7 +89,7 @@ pub(super) fn screened<'a, T: Screened + Send + 'a>(
     })
 }
 
-/// The circle of this topic, or those of all topics, also of left ones.
+/// Loads the roles in this topic. Without a topic, loads those in all moderated topics, including left ones.
 async fn load_circles(stored: &Stored, topic: Option<&TopicRef>) -> Result<Circles, Failure> {
     let founded = stored.list_founders().await?;
     let topics = match topic {
@@ -113,7 +114,7 @@ impl Screen<'_> {
         Self { topic, ..self }
     }
 
-    /// The user counts as a member, and so does everybody in a topic without a founder.
+    /// An author's role. The user always counts as approved (`Member`), and so does everybody in an unmoderated topic.
     pub(super) fn role(self, author: &AuthorView) -> CircleRole {
         match self.topic.and_then(|topic| self.circles.get(&topic)) {
             Some(circle) if author.pubkey != self.me => circle.role(author.pubkey),
@@ -121,6 +122,7 @@ impl Screen<'_> {
         }
     }
 
+    /// Whether an author is the founder, a moderator or approved.
     fn is_in(self, author: &AuthorView) -> bool {
         matches!(self.role(author), CircleRole::Host | CircleRole::Member)
     }
@@ -150,6 +152,7 @@ impl<T: Screened> Screened for Option<T> {
 
 impl Screened for views::PostView {
     fn screen(&mut self, screen: Screen<'_>) -> bool {
+        // Remove the reactions of outsiders, and count those that are left.
         self.reactions.retain_mut(|reaction| {
             if reaction.by.iter().any(|author| !screen.is_in(author)) {
                 reaction.by.retain(|author| screen.is_in(author));
@@ -167,6 +170,7 @@ impl Screened for views::PostView {
 
 impl Screened for views::PeerView {
     fn screen(&mut self, screen: Screen<'_>) -> bool {
+        // The peer stays listed, but loses its author and name unless they are approved in one of its topics.
         let is_known = |author: &AuthorView| {
             let mut topics = self.topic_ids.iter();
             topics.any(|topic| screen.within(*topic).is_in(author))
@@ -229,7 +233,7 @@ impl Screened for TopicEvent {
     }
 }
 
-/// Each row has a type, and the body of its [`Screened::screen`].
+/// Implements `Screened` for several types. Each row has a type, and the body of its [`Screened::screen`].
 macro_rules! screened {
     (|$view:ident, $screen:ident| $($type:ty => $body:expr,)+) => {$(
         impl Screened for $type {
@@ -260,6 +264,7 @@ screened! {
     views::WaitingView => view.last_post.screen(screen),
 }
 
+/// Implements `Screened` for types that pass unchanged.
 macro_rules! unscreened {
     ($module:ident::{$($type:ident),+ $(,)?}) => {
         unscreened!($($module::$type),+);

@@ -30,7 +30,7 @@ impl Client {
         self.join_topic(topic, false, None)
     }
 
-    /// Joins the public topic of this name, also if a private topic has or had the name.
+    /// Joins the public topic of this name, even if a private topic has or had the name.
     ///
     /// # Errors
     /// Those of [`join_topic`](Self::join_topic).
@@ -38,7 +38,7 @@ impl Client {
         self.join_topic(topic, true, None)
     }
 
-    /// [`create_as`](Self::create_as) under the default name.
+    /// Founds a private topic: [`create_as`](Self::create_as) without a `local_name`.
     ///
     /// # Errors
     /// Those of [`create_as`](Self::create_as).
@@ -46,7 +46,8 @@ impl Client {
         self.create_as(name, None, None)
     }
 
-    /// [`create_from_with`](Self::create_from_with), without allowing invites through a public topic after a theft.
+    /// Founds a private topic for the people of another: [`create_from_with`](Self::create_from_with) with
+    /// `through_public` off.
     ///
     /// # Errors
     /// Those of [`create_from_with`](Self::create_from_with).
@@ -61,7 +62,7 @@ impl Client {
         self.create_from_with(name, from, without, local_name, spelling, false)
     }
 
-    /// Opens a direct message: [`talk_with`](Self::talk_with), without allowing a public topic after a theft.
+    /// Opens a direct message: [`talk_with`](Self::talk_with) with `through_public` off.
     ///
     /// # Errors
     /// Those of [`talk_with`](Self::talk_with).
@@ -69,7 +70,7 @@ impl Client {
         self.talk_with(person, false)
     }
 
-    /// [`accept_as`](Self::accept_as) under the default name.
+    /// Joins a private topic with an invite: [`accept_as`](Self::accept_as) without a `local_name`.
     ///
     /// # Errors
     /// Those of [`accept_as`](Self::accept_as).
@@ -77,7 +78,7 @@ impl Client {
         self.accept_as(ticket, None)
     }
 
-    /// [`invite_labelled`](Self::invite_labelled) without a label.
+    /// Makes an invite: [`invite_labelled`](Self::invite_labelled) without a label.
     ///
     /// # Errors
     /// Those of [`invite_labelled`](Self::invite_labelled).
@@ -102,13 +103,13 @@ impl Client {
     /// `Ok`, the post is on the disk.
     ///
     /// # Errors
-    /// [`Code::NoNode`], [`Code::NotJoined`], [`Code::TooLong`], [`Code::Empty`],
-    /// [`Code::Refused`], [`Code::DiskFull`] and its kin; then the post is not stored.
+    /// [`Code::NoNode`], [`Code::NotJoined`], [`Code::TooLong`], [`Code::Empty`], [`Code::Refused`], [`Code::DiskFull`]
+    /// and other storage errors; then the post is not stored.
     pub fn post(&self, topic: impl Into<TopicRef>, text: &str) -> Pending<'_, PostView> {
         self.publish(topic, text, None, Vec::new())
     }
 
-    /// [`publish_with_timer`](Self::publish_with_timer) with whichever timer the topic has.
+    /// Posts a text with files: [`publish_with_timer`](Self::publish_with_timer) without checking the topic's timer.
     ///
     /// # Errors
     /// Those of [`publish_with_timer`](Self::publish_with_timer).
@@ -135,7 +136,7 @@ impl Client {
         self.publish(topic, text, Some(to), Vec::new())
     }
 
-    /// [`quote_with_timer`](Self::quote_with_timer) with whichever timer the topic has.
+    /// Quotes a post: [`quote_with_timer`](Self::quote_with_timer) without checking the topic's timer.
     ///
     /// # Errors
     /// Those of that request.
@@ -149,7 +150,7 @@ impl Client {
         self.quote_with_timer(topic, id, text, into, None)
     }
 
-    /// [`forward_with_timer`](Self::forward_with_timer) with whichever timer `into` has.
+    /// Forwards a post: [`forward_with_timer`](Self::forward_with_timer) without checking the timer of `into`.
     ///
     /// # Errors
     /// Those of that request.
@@ -165,7 +166,7 @@ impl Client {
         self.forward_with_timer(topic, id, into, file, to_public, with_location, None)
     }
 
-    /// A topic for a caller that only reads: a joined one, or one that was left and is not erased.
+    /// Finds a topic whose posts can be read: a joined one, or one that was left and is not erased.
     ///
     /// # Errors
     /// Those of [`read`](Self::read).
@@ -205,7 +206,7 @@ impl Client {
         self.mark_seen(topic, up_to, None)
     }
 
-    /// The owner key of a private topic, for a file. It is a secret.
+    /// The owner key of a private topic, as text to be saved in a file. It is a secret.
     ///
     /// # Errors
     /// Those of [`remove_member`](Self::remove_member).
@@ -221,15 +222,15 @@ impl Client {
     /// the local store only: another member may write the same key at the same time.
     ///
     /// # Errors
-    /// [`Code::NoEntry`] and [`Code::Conflict`] if a condition does not hold, and nothing was
-    /// written; [`Code::TooLong`], [`Code::Request`], [`Code::NoNode`], [`Code::NotJoined`],
-    /// [`Code::Refused`], [`Code::DiskFull`] and its kin.
+    /// [`Code::NoEntry`] and [`Code::Conflict`] if a condition does not hold, and nothing was written;
+    /// [`Code::TooLong`], [`Code::Request`], [`Code::NoNode`], [`Code::NotJoined`], [`Code::Refused`],
+    /// [`Code::DiskFull`] and other storage errors.
     pub async fn write_entries(
         &self,
         topic: impl Into<TopicRef>,
         writes: Vec<EntryWrite>,
     ) -> Result<Vec<EntryView>, Failure> {
-        // Too many would not fit into a line of the control socket.
+        // Check the number here already, because too many writes would not fit into a line of the control socket.
         check_count(writes.len())?;
         let writes = writes.into_iter().map(EntryForm::from).collect();
         self.write_forms(topic, writes).await

@@ -42,7 +42,7 @@ pub enum Params {
     Query(&'static str),
 }
 
-/// The type in which a method of the client takes a parameter.
+/// Maps the type of a request's field to the type that the client's method takes, such as `String` to `&str`.
 macro_rules! argument {
     (TopicRef) => { impl Into<TopicRef> };
     (String) => { &str };
@@ -60,7 +60,7 @@ macro_rules! owned {
     };
 }
 
-/// The topics that a parameter names.
+/// Gives the topics that a parameter names, as a slice.
 macro_rules! topics {
     ($given:ident: TopicRef) => {
         std::slice::from_ref($given)
@@ -75,6 +75,9 @@ macro_rules! topics {
     }};
 }
 
+/// Generates the code for the table of requests. The last rule takes the table, and the rules with `@` are its helpers.
+///
+/// `$client` is present only in a row that is marked `(client)`, which is composed of other requests.
 macro_rules! requests {
     (@params ($query:ident)) => { Params::Query(stringify!($query)) };
     (@params $($field:ident: $type:ty,)*) => {
@@ -82,6 +85,7 @@ macro_rules! requests {
     };
     (@is_composed) => { false };
     (@is_composed $client:ident) => { true };
+    // An ordinary row calls its use case here, or sends the request to the node in another process.
     (@answer $this:ident $local:ident $scope:ident, $use_case:expr, $request:expr) => {{
         let $scope = $this.scope;
         match &$this.way {
@@ -89,6 +93,7 @@ macro_rules! requests {
             Way::Remote(remote) => remote.request($request, $scope),
         }
     }};
+    // A composed row always runs in this process.
     (@answer $this:ident $local:ident $scope:ident $client:ident, $use_case:expr, $request:expr) => {{
         let $client = $this;
         Box::pin(async move { $use_case.await })
@@ -178,7 +183,7 @@ macro_rules! requests {
             /// # Errors
             /// Those of the request's method.
             pub fn call(&self, request: Request) -> Pending<'_, serde_json::Value> {
-                // Pass on the JSON of another process unparsed, so that it keeps the fields that only a later version
+                // Pass on the JSON of another process unparsed, so that it keeps the fields that only a newer version
                 // knows.
                 if let Way::Remote(remote) = &self.way && !request.is_composed() {
                     return in_span(request.method(), remote.call(request, self.scope));

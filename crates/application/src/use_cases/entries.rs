@@ -1,8 +1,8 @@
 //! The requests for a topic's key-value store, whose items are called *entries*: write, get, list and show the history.
 //!
 //! The `kv` commands, the page and Rust programs call them. This module has their parameters and limits, and checks
-//! what a caller may write. The engine signs a write (`engine::entries`), and the store decides which write of a key
-//! wins. That must never be decided here.
+//! what a caller may write. The engine signs a write (`engine::entries`). When members write the same key, the store
+//! decides which write wins, and this module must never decide that itself.
 
 use data_encoding::BASE64;
 use kukuri_domain::{Attachment, EntryKey, EntryValue, TopicRef, timer::TIMER_KEY};
@@ -22,19 +22,20 @@ use crate::{
     views::EntryView,
 };
 
-/// Most entries of one page, and most writes of one history.
+/// The maximum number of entries in one page, and of writes in one key's history.
 pub const PAGE_ENTRIES_MAX: u32 = 1_000;
 
-/// Most writes of one request.
+/// The maximum number of writes in one request.
 pub const WRITES_MAX: usize = 256;
 
-/// Approximate size limit of one page. The caller continues after its last key.
+/// The approximate size limit of one page. A page that reaches it ends there, and the caller asks for the next.
 const PAGE_BYTES_MAX: usize = 8 * 1024 * 1024;
 
-/// Extra entries that are read for a page, because kukuri's own entries, such as pins, are left out of it.
+/// How many entries are read beyond a page's limit. kukuri stores some of its own data as entries, such as pins and the
+/// timer. Those are left out of the page, and the extra ones usually fill the gap without another query.
 const OWN_ENTRIES_AT_ONCE: u32 = 32;
 
-/// A write to an entry in JSON, as it goes over the control socket and comes from the window.
+/// A write to an entry in JSON, as it goes over the control socket and comes from the page.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct EntryForm {
@@ -149,8 +150,9 @@ impl Running {
         let writes: Vec<EntryWrite> = writes.collect::<Result<_, _>>()?;
         check_count(writes.len())?;
         let handle = self.resolve_writable(topic).await?;
-        // In the topic that the user's devices share, a caller may write only preferences, as the windows of released
-        // versions do. The other entries there make the devices join and leave topics, and share keys.
+        // The user's devices sync through a hidden private topic. Its entries make them join and leave topics and share
+        // secret keys, so a caller must not write those. Only preferences are allowed, because the desktop app of
+        // released versions writes them with this request.
         let is_preference =
             |write: &EntryWrite| preferences::changed_by(write.key.as_str()).is_some();
         if handle.keys().is_of_devices() && !writes.iter().all(is_preference) {
@@ -159,8 +161,9 @@ impl Running {
         let sets_timer =
             |write: &EntryWrite| write.key.as_str() == TIMER_KEY && write.value.is_some();
         if writes.iter().any(sets_timer) {
-            // A direct message gets a timer only once both people have joined. Until then its messages travel through
-            // another topic, where they would not disappear.
+            // The timer for disappearing messages is an entry too. A direct message (`talk`) may get one only once both
+            // people have joined. Until then its messages travel through another topic, where they would not disappear.
+            // The user's notes, a direct message with themselves, need not wait.
             let talk = Box::pin(self.build_topic_view(&handle)).await?.talk;
             let me = self.stored.profile.author;
             if talk.is_some_and(|talk| talk.with.pubkey != me && talk.has_come != Some(true)) {
@@ -169,12 +172,14 @@ impl Running {
         }
         let has_deletion = writes.iter().any(|write| write.value.is_none());
         let posted = handle.write_entries(writes).await?;
+        // A deleted value may have been a file. Remove the files that no event refers to any more.
         if let Some(files) = self.files.as_ref().filter(|_| has_deletion) {
             Box::pin(files.release(handle.keys().id)).await;
         }
         Ok(self.build_entry_views(&handle, posted))
     }
 
+    /// Copies the file at `path` into the profile, and writes an entry whose value is that file's URL.
     pub(crate) async fn write_file_entry(
         &self,
         topic: &TopicRef,
@@ -252,6 +257,7 @@ impl Local {
         Ok(writes)
     }
 
+    /// Adds to each entry that holds a file how much of that file is on this device.
     async fn complete_entries(
         &self,
         topic: &TopicRef,
@@ -285,6 +291,7 @@ impl Stored {
         let mut stored = Vec::new();
         let mut after = query.after.clone();
         let now = self.now();
+        // Read until the page is full, leaving out the entries in which kukuri keeps its own data.
         let is_own = |key: &EntryKey| describes_topic(key) || pinned_by(key).is_some();
         while stored.len() < limit as usize {
             let page = EntryPage {
@@ -293,6 +300,7 @@ impl Stored {
                 limit: limit + OWN_ENTRIES_AT_ONCE,
             };
             let mut read: Vec<StoredEntry> = self.store.entries(topic, page).await?;
+            // `after` becomes `None` if the store returned fewer entries than were asked for, and so has no more.
             let last = read.get((limit + OWN_ENTRIES_AT_ONCE - 1) as usize);
             after = last.and_then(|one| Some(one.event.entry()?.key.clone()));
             read.retain(|one| one.event.entry().is_none_or(|entry| !is_own(&entry.key)));
@@ -303,6 +311,7 @@ impl Stored {
         }
         stored.truncate(limit as usize);
         let is_full = stored.len() == limit as usize;
+        // Cut the page at its size limit. The first entry always stays, so that the caller makes progress.
         let mut bytes = 0;
         let all = stored.len();
         let entries = stored.into_iter().take_while(|stored| {
@@ -330,6 +339,7 @@ impl Stored {
         let topic = self.find_readable(topic).await?.id;
         let limit = limit.clamp(1, PAGE_ENTRIES_MAX);
         let writes = self.store.entry_writes(topic, key, limit).await?;
+        // The store returns the current write first. All that follow have been replaced.
         let mut writes = writes.into_iter();
         let current = writes.next();
         let current = current.and_then(|stored| EntryView::counting(stored, self.now()));

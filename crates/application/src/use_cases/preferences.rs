@@ -1,13 +1,20 @@
 //! The user's own settings and marks, which no other person sees and most of which follow them to all their devices.
 //!
-//! They are drafts, muted topics, nicknames, whose pictures are shown, the labels of invites, moves to new topics, and
-//! the read marks of the inbox. Front ends change them through `requests`, and other use cases read them with a
-//! `Reader`.
+//! They are drafts, muted topics, nicknames, the people whose pictures are always shown, the labels of invites, the
+//! moderation that the user follows, their decisions after a theft, and the read marks of the inbox. Front ends change
+//! them through `requests`, and other use cases read them with a `Reader`.
 //!
-//! A *shared* preference is an entry in the *devices' topic*, the private topic through which a person's devices sync,
-//! in the form that released versions read. While this device cannot write there, a change is *pending*: it waits among
-//! the *local* entries, and overrides the shared one. Drafts, and all else that concerns only this device, stay local.
-//! Must never write a shared entry under a key that a caller chose, because that topic also holds the devices' keys.
+//! A preference is stored in one of two places:
+//!
+//! - A *shared* one is a key-value entry in the *devices' topic*, the hidden private topic through which a person's
+//!   devices sync. Its format must stay readable for released versions.
+//! - A *local* one is in a store that never leaves this device. Drafts are local, for example.
+//!
+//! This device cannot always write to the devices' topic, for example before it has been paired. A change to a shared
+//! preference is then *pending*: it waits in the local store, overrides the shared value, and is shared later.
+//!
+//! This module must never write a shared entry under a key that a caller chose, because the same topic also holds the
+//! secret keys that the devices share.
 
 mod drafts;
 mod founders;
@@ -41,11 +48,13 @@ pub(crate) use moves::{Move, MoveList, TopicNames};
 pub(crate) use names::{Named, Nickname};
 pub(crate) use writes::{json, write};
 
-/// The prefix of a local entry that waits to become the shared entry with the rest of its key. A draft has this
-/// prefix too, but stays local. Not expendable: it is the only copy.
+/// The prefix of a pending change in the local store. The key of the shared entry follows.
+///
+/// A draft has this prefix too, but is never shared. A damaged entry is an error and is not dropped (the key is not
+/// `expendable`), because it is the only copy.
 const PENDING: RecordKey<String> = text_key("pending/");
 
-/// The prefixes of the shared entries that are carried over when a devices' topic is closed after the loss of a device.
+/// The prefixes of the shared entries that `Writer::keep_locally` saves from a devices' topic that has been closed.
 const COPIED: [&str; 7] = [
     draft_keys::SHARED_BY_ID,
     topics::MUTED,
@@ -56,7 +65,7 @@ const COPIED: [&str; 7] = [
     moves::STAY,
 ];
 
-/// Entries that are read at once.
+/// The number of entries that one query of the store returns.
 const PAGE: u32 = 500;
 
 /// Reads the preferences of a profile. It needs no node.
@@ -64,25 +73,27 @@ pub(crate) struct Reader<'a> {
     store: &'a dyn EventStore,
     book: &'a dyn TopicBook,
     author: AuthorId,
-    /// When it was opened.
+    /// The time at which this reader was opened.
     now: UnixMs,
-    /// The devices' topic, even if this device was removed from it. `None` once it is closed and its entries are
-    /// copied.
+    /// The devices' topic, even if this device was removed from it. `None` if there is none, or if it was closed after
+    /// the loss of a device and its entries have been copied.
     shared: Option<TopicId>,
 }
 
 /// Changes the preferences of a profile. Cheap to clone.
 ///
-/// Its methods take the devices' topic if this device can write there.
+/// The parameter `shared` of its methods is the devices' topic. It is `None` if this device cannot write there, and the
+/// change is then stored as pending.
 #[derive(Clone)]
 pub(crate) struct Writer {
     engine: Engine,
     ports: Ports,
-    /// Held during a change, so that an older value is never written last.
+    /// Held during each change, so that two changes cannot overlap and leave the older value in place.
     writing: Arc<Mutex<()>>,
 }
 
-/// Which part of the screens a write to this key of the devices' topic changes. `None` if the key is no preference.
+/// Returns what a screen has to read again after a write to this key of the devices' topic. Returns `None` if the key
+/// is not a preference.
 pub(crate) fn changed_by(key: &str) -> Option<Changed> {
     if key == inbox::SHARED {
         Some(Changed::Inbox)
@@ -118,7 +129,7 @@ impl<'a> Reader<'a> {
         LocalReader::new(self.store).written_by(self.author)
     }
 
-    /// The winning write of a key, which may be a deletion. `None` if it is not by this person.
+    /// The current write of a key, which may be a deletion. `None` if there is none, or if the user is not its author.
     async fn last_write(
         &self,
         topic: Option<TopicId>,
@@ -138,7 +149,7 @@ impl<'a> Reader<'a> {
         Ok(event.and_then(|event| text_of(&event.entry()?)))
     }
 
-    /// The values under a prefix, by the rest of their keys.
+    /// The values that the user has written under a prefix in `topic`. The map's keys have the prefix removed.
     async fn texts(
         &self,
         topic: Option<TopicId>,
@@ -197,7 +208,8 @@ impl Writer {
         let _one_at_a_time = self.writing.lock().await;
         let reader = self.reader().await?;
         for (key, text) in reader.local().list(PENDING).await? {
-            // The text of a draft stays on this node. An empty one is the deletion of a shared draft.
+            // Never share the text of a draft. An empty text is shared, because it deletes a draft that an older
+            // version has put into the devices' topic.
             if !drafts::is_draft(&key) || text.is_empty() {
                 self.share(&reader, shared, &key, &text).await?;
             }
@@ -207,7 +219,8 @@ impl Writer {
 
     /// Copies the preferences out of a devices' topic that was closed because a device is lost.
     ///
-    /// They become pending changes, and are shared again once the user has paired the devices anew.
+    /// The lost device can still read and write that topic, so the other devices stop using it. The preferences become
+    /// pending changes, and are shared again once the user has paired the devices anew.
     pub(crate) async fn keep_locally(&self, closed: TopicId) -> Result<(), Failure> {
         let writing = self.writing.lock().await;
         let reader = self.reader().await?;
@@ -222,6 +235,7 @@ impl Writer {
                 }
             }
         }
+        // The inbox's shared read marks become this device's own. `mark_inbox_read` takes the mutex itself.
         let list = reader.text(closed, inbox::SHARED).await?;
         drop(writing);
         let read =
@@ -231,7 +245,8 @@ impl Writer {
                 .mark_inbox_read(None, read.into_keys().collect(), None, &[])
                 .await
         {
-            // The thief may have written an invalid list, which must not block the sync.
+            // Whoever has the lost device may have written an invalid list. Only log that, so that it cannot block the
+            // sync.
             tracing::info!(why = %failure.in_one_line(), "failed to keep the inbox's read marks");
         }
         Ok(())
@@ -270,6 +285,8 @@ impl Writer {
         Ok(())
     }
 
+    /// Writes an entry to the devices' topic, and drops the pending change for its key. An empty text deletes the
+    /// entry.
     async fn share(
         &self,
         reader: &Reader<'_>,
@@ -285,7 +302,7 @@ impl Writer {
         Ok(())
     }
 
-    /// Stores the text that waits for a shared key, or with `None` deletes it.
+    /// Stores `text` as the pending change for a shared key. `None` drops the pending change.
     async fn set_pending(&self, key: &str, text: Option<&str>) -> Result<(), Failure> {
         if let Some(text) = text {
             // Check the length here, so that a text that is too long is not reported as a failure of the database.
@@ -294,6 +311,7 @@ impl Writer {
         let text = text.map(str::to_owned);
         if drafts::is_draft(key) {
             let local = self.engine.local();
+            // `overwrite` also erases the earlier versions of the draft from the disk.
             return Ok(local.overwrite(PENDING.join(key), text.as_ref()).await?);
         }
         self.set_local(PENDING.join(key), text.as_ref()).await
@@ -303,7 +321,8 @@ impl Writer {
         Ok(self.engine.local().set(key, value, None).await?)
     }
 
-    /// Reports a change to a local entry. The engine reports those to shared ones.
+    /// Tells the subscribers that a local entry has changed. A shared one needs no such call, because its write causes
+    /// an event in the devices' topic.
     fn notify(&self, changed: Changed) {
         self.engine.broadcast(NodeEvent::changed(changed));
     }

@@ -1,15 +1,16 @@
-//! Decides from which stored topics a request reads, when one topic of the user's is several in the store.
+//! Decides where a request reads its posts, because what the user sees as one topic may be several in the store.
 //!
 //! That happens in two cases:
 //!
 //! - A moderated public topic is stored twice. The *plain topic* has everybody's posts, and the *circle topic* only
 //!   those of the *circle*: the founder, the moderators and the people whom they have approved. The client's [`Scope`]
 //!   chooses between them.
-//! - A private topic can replace *earlier* ones, as after a theft. Their posts are shown with its own.
+//! - A private topic can replace *earlier* ones, for example when its owner recreates it after a theft. Their posts are
+//!   shown with its own.
 //!
 //! The use cases that read posts first resolve their topic to a [`Source`], which lists those stored topics. Views and
-//! events always carry the plain topic's id. The answers about any other topic must never change here, and the plain
-//! scope, which scripts use, must never hide a post.
+//! events always carry the plain topic's id. For a topic that is neither moderated nor a replacement, this module must
+//! change no answer. The plain scope, which scripts use, must never hide a post.
 
 pub(crate) mod communities;
 
@@ -54,6 +55,7 @@ pub enum Scope {
 pub(crate) struct Source {
     /// The plain or private topic.
     pub(crate) topic: TopicId,
+    /// The roles and moderation decisions, if the user follows a founder in this topic. Its id is the circle topic's.
     pub(crate) circle: Option<Arc<Circle>>,
     pub(crate) scope: Scope,
     /// The private topics that this one has replaced, or the earlier direct messages with the same person.
@@ -61,7 +63,7 @@ pub(crate) struct Source {
 }
 
 impl Source {
-    /// A topic that can have no founder.
+    /// The source for a topic that is read by itself, without moderation or earlier topics.
     pub(crate) fn single(topic: TopicId) -> Self {
         Self {
             topic,
@@ -78,12 +80,14 @@ impl Source {
             .filter(|_| self.scope == Scope::Circle)
     }
 
-    /// The topic of the store from which pages and counts come.
+    /// The stored topic from which pages of posts and counts come: the circle topic if the scope shows it, and
+    /// otherwise `topic`.
     pub(crate) fn shown(&self) -> TopicId {
         self.shown_circle().map_or(self.topic, Circle::id)
     }
 
-    /// In a moderated topic, the one of the plain and the circle topic that is not [`shown`](Self::shown).
+    /// In a moderated topic, the half that is not [`shown`](Self::shown): the plain topic if the circle topic is shown,
+    /// and the reverse.
     pub(crate) fn other(&self) -> Option<TopicId> {
         let circle = self.circle.as_ref()?;
         Some(match self.scope {
@@ -104,7 +108,7 @@ impl Source {
             .is_some_and(|circle| !circle.is_in(author))
     }
 
-    /// The topics of the store, the shown one first.
+    /// All stored topics of this source, the shown one first.
     pub(crate) fn topics(&self) -> Vec<TopicId> {
         let mut topics = self.all_shown();
         topics.extend(self.other());
@@ -116,7 +120,7 @@ impl Source {
         [&[self.shown()], &self.earlier[..]].concat()
     }
 
-    /// The view of a post that is stored in the topic `holder`. It says so if that is an earlier topic.
+    /// The view of a post that is stored in the topic `holder`. If that is an earlier topic, the view names it.
     pub(crate) fn view_of(&self, holder: TopicId, post: StoredPost) -> PostView {
         PostView {
             earlier_topic_id: self.earlier.contains(&holder).then_some(holder),
@@ -152,7 +156,7 @@ pub(crate) fn hider(circle: &Circle, post: &PostView) -> Option<AuthorId> {
 }
 
 impl Stored {
-    /// Resolves a topic for reading.
+    /// Finds the topic that a request names, even if the user has left it, and returns it with its source.
     pub(crate) async fn resolve_source(
         &self,
         topic: &TopicRef,
@@ -174,7 +178,7 @@ impl Stored {
         self.build_source(topic, name, founder, scope).await
     }
 
-    /// The sources of these topics, by their own ids.
+    /// The sources of these topics, by the id of the plain or private topic.
     pub(crate) async fn load_sources(
         &self,
         topics: &[JoinedTopic],
@@ -197,6 +201,8 @@ impl Stored {
         founder: Option<AuthorId>,
         scope: Scope,
     ) -> Result<Source, Failure> {
+        // Take the roles from the running topic, which has them in memory. Without a node, or if the topic still
+        // follows another founder, compute them from the store.
         let running = || self.engine.as_ref()?.topic(&topic)?.circle();
         let circle = match founder {
             None => None,
@@ -213,7 +219,7 @@ impl Stored {
         })
     }
 
-    /// The counts of the shown topic. A post that a host has hidden is not unread.
+    /// The counts of the shown topic. A post that the founder or a moderator has hidden does not count as unread.
     pub(crate) async fn summarise_shown(&self, source: &Source) -> Result<TopicSummary, Failure> {
         let topic = source.shown();
         let me = self.profile.author;
@@ -221,6 +227,8 @@ impl Stored {
         let Some(circle) = source.shown_circle().filter(|_| summary.unread > 0) else {
             return Ok(summary);
         };
+        // The store knows nothing of moderation. So find the hidden posts that it has counted as unread, and subtract
+        // them. A label is one signed decision of a moderator.
         let hidden = circle.labels().filter_map(|label| match label.subject {
             Subject::Post(id) if source.hides(id) => Some(id),
             _ => None,
@@ -233,6 +241,7 @@ impl Stored {
         let marks = self.store.read_marks().await?;
         let mark = marks.into_iter().find(|(id, _)| *id == topic);
         for post in self.store.get(topic, Vec::from_iter(unread)).await? {
+            // An unread post is *late* if it sorts before the read mark, because it arrived after later ones were read.
             let is_late = mark.is_some_and(|(_, mark)| post.event.order() <= mark);
             summary.unread = summary.unread.saturating_sub(1);
             summary.late = summary.late.saturating_sub(is_late.into());
@@ -264,7 +273,7 @@ impl Stored {
         Ok(())
     }
 
-    /// The topic of the store that holds an event, the shown one first, and the event's position in it.
+    /// Finds the stored topic that holds an event, trying the shown one first. Returns it with the event's position.
     pub(crate) async fn locate_event(
         &self,
         source: &Source,
@@ -288,8 +297,8 @@ impl Stored {
         Ok(found.ok_or_else(|| Failure::no_event(id))?.1)
     }
 
-    /// The stored topic that has a post of `topic`. If a flood has pushed the post out of the plain topic, the circle
-    /// topic may still have it.
+    /// The stored topic that has a post of `topic`. If a flood of spam has pushed the post out of the plain topic, the
+    /// circle topic may still have it.
     pub(crate) async fn find_holder(
         &self,
         topic: &JoinedTopic,
@@ -302,7 +311,7 @@ impl Stored {
         Ok(found.map_or(topic.id, |(holder, _)| holder))
     }
 
-    /// Those of `ids` that are posts in one topic of the store.
+    /// Returns the posts with these ids from one stored topic. An id that is not a post there is skipped.
     pub(crate) async fn get_stored_posts(
         &self,
         topic: TopicId,
@@ -314,7 +323,7 @@ impl Stored {
         Ok(posts.into_iter().map(PostView::from).collect())
     }
 
-    /// Those of `ids` that are posts which the scope shows.
+    /// Returns the posts with these ids from all of a source's topics, leaving out what the scope does not show.
     pub(crate) async fn get_shown_posts(
         &self,
         source: &Source,
@@ -328,6 +337,8 @@ impl Stored {
                 .posts_by_id(topic, ids.clone(), self.profile.author);
             posts.extend(source.views_of(topic, found.await?));
         }
+        // Look for the rest in the other half of a moderated topic. The plain scope takes all that it finds there. The
+        // circle scope takes only the user's own posts, which they see even while they are not approved.
         if let Some(other) = source.other() {
             ids.retain(|id| posts.iter().all(|post| post.event.id() != *id));
             let more = self.get_stored_posts(other, ids).await?.into_iter();
@@ -356,7 +367,8 @@ impl Stored {
         Ok(posts.into_iter().map(PostView::from).collect())
     }
 
-    /// In a moderated topic, adds to each post its author's role and who has hidden it, and blanks hidden quotes.
+    /// In a moderated topic, adds to each post its author's role and who has hidden it. If the scope leaves out hidden
+    /// posts, a quote of one loses the quoted post.
     pub(crate) async fn add_roles(
         &self,
         source: &Source,
@@ -387,7 +399,7 @@ impl Stored {
     }
 }
 
-/// Both lists of posts as one, newest first.
+/// Merges two lists of posts into one, newest first and without duplicates.
 pub(crate) fn merged(mut posts: Vec<PostView>, more: Vec<PostView>) -> Vec<PostView> {
     posts.extend(more);
     posts.sort_by_key(|post| Reverse(post.event.order()));

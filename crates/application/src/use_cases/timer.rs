@@ -1,11 +1,14 @@
 //! Disappearing messages (ADR 0101).
 //!
-//! Any member can set a private topic's *timer* (`requests`). A device that writes a post reads the timer (`views`),
-//! and signs the post with the time at which it expires, its *end*. When that time comes, the task in this file tells
-//! the subscribers, and `erasing` removes the post from the disk. This file also stores the *notices* of each topic:
-//! that the timer has changed, and that own posts expired `unconfirmed`.
+//! Any member can set a private topic's *timer*, the lifetime of its new messages (`requests`). A device that writes a
+//! post reads the timer (`views`), and puts the time of expiry into the signed post. When that time comes, the task in
+//! this file tells the subscribers, and `erasing` removes the post from the disk.
 //!
-//! Must never derive an end from a topic's timer: only the tag that the writer has signed counts.
+//! This file also stores the state of the two *notices* that a topic shows to the user. One says that the timer has
+//! changed. The other counts the user's posts that expired before every member had confirmed them (`unconfirmed`).
+//!
+//! A stored post's expiry must never be derived from the topic's timer. Only the time that its author has signed
+//! counts.
 
 mod requests;
 pub(crate) mod unconfirmed;
@@ -27,8 +30,8 @@ use crate::{
 /// The notices of all topics. A damaged record counts as empty, because it only decides what is shown.
 const NOTICES: RecordKey<BTreeMap<TopicId, Notices>> = record_key("timer/notices").expendable();
 
-/// The longest time between two searches for posts that expire. A post may arrive just before that, and the clock may
-/// jump.
+/// The longest time between two queries for posts that expire. The task cannot simply sleep until the next known
+/// expiry: a post that expires sooner may arrive meanwhile, and the system clock may jump.
 const LOOK_AHEAD_MS: u64 = 60_000;
 
 /// The state of a topic's notices on this device.
@@ -36,9 +39,9 @@ const LOOK_AHEAD_MS: u64 = 60_000;
 struct Notices {
     /// The last write to the timer that the user has seen.
     seen_change: Option<EventId>,
-    /// The own posts that expired unconfirmed, without those that the user has dismissed.
+    /// How many of the user's posts expired unconfirmed, minus those whose notice the user has dismissed.
     expired_unconfirmed: u64,
-    /// The latest end among the own posts that were checked for that count.
+    /// The latest expiry among the posts that were checked for that count. It keeps a post from being counted twice.
     counted_until: UnixMs,
 }
 

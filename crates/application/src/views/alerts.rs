@@ -8,13 +8,13 @@ use serde::{Deserialize, Serialize};
 /// The counts of what is unread. Muted topics and muted people never count.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct UnreadView {
-    /// The sum of the others.
+    /// The sum of the three other fields.
     pub total: u64,
     /// Unread posts of the topics in which every post notifies.
     pub posts: u64,
     /// New mentions, replies and quotes in the topics in which only those notify.
     pub mentions: u64,
-    /// Requests that wait for an answer.
+    /// Invites and requests for a direct message that wait for the user's answer.
     pub requests: u64,
 }
 
@@ -29,7 +29,7 @@ pub enum Alert {
     Withdrawal(Withdrawal),
 }
 
-/// The end of a notification, because its post was read, deleted or muted.
+/// An instruction to remove a notification, because its post was read, deleted or muted.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Withdrawal {
     /// The topic.
@@ -38,7 +38,7 @@ pub struct Withdrawal {
     pub post: EventId,
     /// Whether the user has read it.
     pub is_read: bool,
-    /// The notification for the topic's posts that are still new, if any.
+    /// The notification to show in its place, if other posts of the topic are still new.
     pub instead: Option<Notice>,
 }
 
@@ -55,7 +55,7 @@ pub struct Notice {
     pub pubkey: kukuri_domain::AuthorId,
     /// The topic of the post, or the one that carried the request.
     pub topic_id: TopicId,
-    /// Its title; for [`NoticeKind::Invite`], the name of the topic to join.
+    /// The title of that topic; for [`NoticeKind::Invite`], the name of the topic to join.
     pub topic: String,
     /// The post to open; `None` for a request, which is in the inbox.
     pub post: Option<EventId>,
@@ -80,7 +80,7 @@ pub enum NoticeKind {
     TalkRequest,
     /// A request to join a private topic.
     Invite,
-    /// A member has lost a device, and asks for a new key.
+    /// A member has lost a device, and asks the user to confirm their new key for a private topic.
     KeyRequest,
     /// A founder or moderator has given the user this role in a moderated topic.
     Role(kukuri_domain::circle::CircleRole),

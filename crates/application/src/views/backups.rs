@@ -1,4 +1,7 @@
 //! The views of backups: one that was made, the state of automatic ones, and what a restore finds and brings back.
+//!
+//! A backup holds the database and the keys. Of the attached files it holds the user's *own* and those that they have
+//! marked as *kept*, and on request all others too.
 
 use kukuri_domain::{DeviceId, FileId, PeerId, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
@@ -6,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::{AuthorView, json};
 use crate::catalogue::{Words, findings::Finding};
 
-/// A backup that was made and read back.
+/// A backup that was written, and then read back to check it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct BackupView {
@@ -19,33 +22,33 @@ pub struct BackupView {
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub made_at: UnixMs,
-    /// The keys of this person that the file lacks.
+    /// The user's keys for private topics that the backup lacks, because this device does not have them.
     #[serde(default)]
     pub missing_keys: Vec<MissingKeyView>,
-    /// The files that it holds and lacks; absent if the profile has no file.
+    /// The counts of the attached files that it holds and lacks; absent if the profile has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub files: Option<BackupFilesView>,
 }
 
-/// Automatic backups that are on.
+/// The state of automatic backups while they are switched on.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct AutoBackupView {
-    /// The folder of this device.
+    /// The folder into which this device writes them.
     pub folder: String,
     /// When the newest one was made.
     #[serde(with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub made_at: Option<UnixMs>,
-    /// Whether its files are written too.
+    /// Whether the newest one is complete. Its attached files are written after the database.
     pub is_complete: bool,
     /// The number of days since the last backup, once it is a week or more.
     #[cfg_attr(feature = "typescript", ts(type = "number | null"))]
     pub overdue_days: Option<u64>,
     /// Why the last attempt failed.
     pub failure: Option<Words>,
-    /// Whether the folder is on the profile's own disk, and is lost with it. Absent if not.
+    /// Whether the folder is on the profile's own disk, and so would be lost together with the profile. Absent if not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_on_profile_disk: bool,
@@ -66,7 +69,7 @@ impl AutoBackupView {
     }
 }
 
-/// The files of a profile, as a backup treats them. A file counts once, whichever topics have it.
+/// The files of a profile, as a backup treats them. A file counts once, even if several topics have it.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct BackupFilesView {
@@ -119,9 +122,9 @@ pub struct MissingKeyView {
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum KeyKind {
-    /// Without it, a restored device needs a new ticket.
+    /// The member key, which gives the user's devices access. Without it, a restored device needs a new invite.
     Member,
-    /// Without it, a restored device cannot name or remove admins.
+    /// The owner key, which founded the topic. Without it, a restored device cannot name or remove admins.
     Owner,
 }
 
@@ -129,9 +132,9 @@ pub enum KeyKind {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct BackupLacks {
-    /// The private topics that this person has entered since.
+    /// The private topics that the user has joined since.
     pub topics: Vec<TopicName>,
-    /// At least so many posts have come since.
+    /// The number of posts that have arrived since. Counting stops early, so there may be more.
     pub posts: usize,
     /// Always empty, and only kept for programs that read it.
     #[serde(default)]
@@ -141,7 +144,7 @@ pub struct BackupLacks {
     pub has_new_device: bool,
 }
 
-/// An earlier device of the person whose profile comes out of a backup.
+/// One of the devices that the user had when the backup was made.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct EarlierDeviceView {
@@ -162,7 +165,7 @@ pub struct EarlierDeviceView {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct OpenedBackupView {
-    /// The backup. For a folder it is the newest one there that opens.
+    /// The path of the backup. If the user named a folder, it is the newest backup there that could be opened.
     #[serde(default)]
     pub file: String,
     /// Whose profile it is.
@@ -180,17 +183,17 @@ pub struct OpenedBackupView {
     pub posts: u64,
     /// The earlier devices that can read private topics.
     pub devices: Vec<EarlierDeviceView>,
-    /// The files that it holds and lacks; absent if the profile has no file.
+    /// The counts of the attached files that it holds and lacks; absent if the profile has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub files: Option<BackupFilesView>,
 }
 
-/// A profile that came out of a backup.
+/// The result of restoring a profile from a backup.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct RestoredView {
-    /// The backup. For a folder it is the newest one there that opens.
+    /// The path of the backup. If the user named a folder, it is the newest backup there that could be opened.
     #[serde(default)]
     pub file: String,
     /// Whose profile it is.
@@ -201,9 +204,9 @@ pub struct RestoredView {
     pub made_at: UnixMs,
     /// The private topics to which this device belongs now.
     pub topics: Vec<TopicName>,
-    /// The private topics in which somebody else has to let it in.
+    /// The private topics to which this device has no access until somebody else lets it in.
     pub closed: Vec<TopicName>,
-    /// The devices that are shut out as soon as a member hears of it.
+    /// The earlier devices that the user has reported as lost. They lose access once a member receives their removal.
     pub lost: Vec<PeerId>,
     /// The files that came back, and those that did not; absent if the profile has no file.
     #[serde(default, skip_serializing_if = "Option::is_none")]

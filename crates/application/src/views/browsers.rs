@@ -15,7 +15,7 @@ use crate::catalogue::{Language, Words};
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct BrowserId(pub String);
 
-/// From where a browser must reach the node.
+/// From where a browser should be able to reach the node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
@@ -32,13 +32,13 @@ pub enum WebReach {
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct BrowserOffer {
-    /// Its number, for `web.offer` and `web.answer`.
+    /// Its number, for the requests `web.offer` and `web.answer`.
     pub id: u32,
     /// The link, with the long code in its fragment.
     pub url: String,
     /// The short code, to type at `address`. Empty if the code works from anywhere.
     pub code: String,
-    /// When both end.
+    /// When the link and the short code expire.
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub expires_at: UnixMs,
@@ -72,9 +72,9 @@ impl fmt::Debug for BrowserOffer {
 pub enum OfferState {
     /// No browser has used it.
     Waiting,
-    /// A browser has used it, and waits for `web.answer`.
+    /// A browser has used it, and waits for the user to allow it with `web.answer`.
     Asking {
-        /// The three words that the browser shows too.
+        /// Three words that the browser shows too, so that the user can tell that it is theirs.
         words: String,
         /// What the browser calls itself.
         agent: String,
@@ -88,7 +88,9 @@ pub enum OfferState {
     Ended,
 }
 
-/// A browser that is signed in, or whose invites or changes to mailboxes still matter.
+/// A browser that is signed in, or a signed-out one whose invites or changes to mailboxes are still in effect.
+///
+/// Those are listed so that the user can undo what a thief did with a lost phone.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct BrowserView {
@@ -116,8 +118,8 @@ pub struct BrowserView {
     pub last_push: Option<PushOutcome>,
     /// How many of the invites that it made are open, and can be closed here.
     pub open_invites: usize,
-    /// The topics that this device has left while an invite from this browser was open, and so cannot close it. Absent
-    /// if there is none.
+    /// The topics in which an invite from this browser is open, but cannot be closed because this device has left them.
+    /// Absent if there is none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<TopicName>>", optional))]
     pub open_in_left: Vec<TopicName>,
@@ -131,7 +133,7 @@ pub struct BrowserView {
         ts(as = "Option<Vec<MailboxChangeView>>", optional)
     )]
     pub mailboxes: Vec<MailboxChangeView>,
-    /// Whether its session has ended. It is listed while it has open invites, newcomers or changed mailboxes.
+    /// Whether its session has ended. It stays listed while it has open invites, `newcomers` or changes to mailboxes.
     #[serde(default)]
     pub is_signed_out: bool,
     /// Whether it reaches the node from anywhere, through the tunnel.
@@ -179,7 +181,7 @@ pub struct PushForm {
     pub language: Language,
     /// Whether they show the text of a post.
     pub with_text: bool,
-    /// Whether a message can replace or close a notification. Safari shows each message as a new one.
+    /// Whether a later push message can replace or close a notification. Safari cannot, and shows each as a new one.
     #[serde(default)]
     pub can_withdraw: bool,
 }
@@ -207,13 +209,13 @@ pub struct PushOutcome {
 pub struct PushObservation {
     /// How many browsers have a subscription.
     pub subscribed: usize,
-    /// Whether the configuration gives push services a contact.
+    /// Whether a contact address is configured, which the node passes to push services.
     pub has_contact: bool,
     /// The name of each browser whose last notification failed, and why.
     pub failed: Vec<(String, String)>,
 }
 
-/// The result of a check of the web app's host, whose files all match its list.
+/// The result of a successful check of the web app's static host: every file matches the list that it publishes.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SiteObservation {
     /// Its origin.
@@ -231,9 +233,9 @@ pub struct WebObservation {
     pub listen: SocketAddr,
     /// The address that a phone is given.
     pub url: String,
-    /// Whether the configuration keeps the port on the loopback, and names no proxy before it.
+    /// Whether the configuration keeps the port on the loopback, and names no reverse proxy in front of it.
     pub is_confined: bool,
-    /// When the certificate ends; `None` if there is none.
+    /// When the certificate expires; `None` if there is none.
     #[serde(with = "json::time_option")]
     pub certificate_ends_at: Option<UnixMs>,
     /// Why the configured public address does not lead to this node.

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::json;
 use crate::catalogue::{Words, causes::Conclusion, findings::Finding};
 
-/// How the check of something that a node needs ended.
+/// The outcome of one check.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
@@ -20,7 +20,7 @@ pub enum CheckResult {
     Skipped,
 }
 
-/// Something that a node needs.
+/// The subject of a check: something that a node needs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
@@ -58,11 +58,11 @@ pub enum CheckName {
     PrivateTopics,
     /// The port for browsers, if any needs it, and their notifications.
     Web,
-    /// The host and the relay of phones that work from anywhere, if `web.app_url` is set.
+    /// The static host and the relay through which phones reach this node from anywhere, if `web.app_url` is set.
     App,
 }
 
-/// The check of something that a node needs.
+/// One check with its result.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct CheckView {
@@ -70,11 +70,11 @@ pub struct CheckView {
     pub name: CheckName,
     /// How it ended.
     pub result: CheckResult,
-    /// What was found, or why nothing was looked at, in English.
+    /// What was found, or why the check was skipped, in English.
     pub detail: String,
     /// How long it took.
     pub took_ms: u64,
-    /// What was found, as data. `None` from a node that knows findings which this program does not.
+    /// What was found, as data. `None` if a node of a newer version sent a finding that this program does not know.
     #[serde(
         default,
         skip_serializing_if = "Option::is_none",

@@ -1,7 +1,8 @@
 //! The views of a moderated public topic, a *community*.
 //!
-//! Its *founder* names moderators, and both are called *hosts*. Hosts *welcome* (approve) people or hide them, with
-//! signed *labels*. Hosts and approved people form the *circle*, and everybody else who posts is a *newcomer*.
+//! Each reader chooses a *founder*, whose moderation they follow. The founder names moderators, and both are called
+//! *hosts*. Hosts *welcome* (approve) people or hide them, with signed *labels*. Hosts and approved people form the
+//! *circle*, and everybody else who posts is a *newcomer*.
 
 use kukuri_domain::{EventId, TopicId, TopicName, UnixMs, circle::CircleRole};
 use serde::{Deserialize, Serialize};
@@ -22,7 +23,7 @@ pub struct CommunityView {
     pub pinned: Vec<PostView>,
     /// The reader's role.
     pub role: CircleRole,
-    /// Who hid the reader.
+    /// The host who has hidden the reader, if one has.
     pub hidden_by: Option<AuthorView>,
     /// The number of hosts and of people whom they have approved.
     pub members: usize,
@@ -36,11 +37,11 @@ pub struct CommunityView {
 pub struct WaitingView {
     /// Who.
     pub author: AuthorView,
-    /// How many of their posts wait.
+    /// How many posts they have written, all of which wait for the approval.
     pub posts: u64,
     /// The newest of those.
     pub last_post: PostView,
-    /// Whether a former moderator or an earlier founder had welcomed them.
+    /// Whether a former moderator or an earlier founder had approved them.
     pub was_member: bool,
 }
 
@@ -54,7 +55,8 @@ pub struct HiddenView {
     pub post: Option<EventId>,
     /// The host.
     pub by: AuthorView,
-    /// When it was hidden, by the host's clock. If a new founder has taken the decision over, when that arrived here.
+    /// When it was hidden, by the host's clock. If a new founder has adopted the decision of an earlier one, it is the
+    /// time at which that arrived here.
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub at: UnixMs,
@@ -68,10 +70,11 @@ pub struct CandidatesView {
     pub people: Vec<AuthorView>,
     /// Whether an earlier founder had approved them. Otherwise they are the people who have posted in the topic.
     pub is_earlier_circle: bool,
-    /// The first hundred of those who have written, each with a post to judge them by. Empty for an earlier circle.
+    /// The first hundred of those who have posted, each with a post to judge them by. Empty if `is_earlier_circle`.
     #[serde(default)]
     pub writers: Vec<WaitingView>,
-    /// Whether anybody else has written in the topic. Otherwise founding posts no link.
+    /// Whether anybody else has written in the topic. If not, there is nobody to tell, and founding does not post the
+    /// new founder's link.
     #[serde(default)]
     pub has_others: bool,
 }
@@ -86,8 +89,8 @@ pub struct CircleMember {
     pub role: CircleRole,
 }
 
-/// A founder whom the reader could follow: somebody who has posted their link in the topic, or has approved the reader
-/// there.
+/// A founder whom the reader could follow: somebody who has posted a link in the topic that names them as its founder,
+/// or has approved the reader there.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct FounderView {
@@ -98,7 +101,8 @@ pub struct FounderView {
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub first_seen_at: UnixMs,
-    /// Whether they have welcomed the reader, who follows nobody and has never followed them.
+    /// Whether the reader is offered to follow them: they have approved the reader, who follows no founder now and has
+    /// never followed them.
     pub is_offered: bool,
 }
 
@@ -120,7 +124,7 @@ pub struct RoleChange {
     pub author: AuthorView,
     /// Their role now.
     pub from: CircleRole,
-    /// Their role then.
+    /// Their role after the change.
     pub to: CircleRole,
 }
 
@@ -129,13 +133,13 @@ pub struct RoleChange {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct CommunityNews {
-    /// Its id for `inbox.mark_read`. The item about newcomers has another one each day.
+    /// Its id for `inbox.mark_read`. The item about newcomers gets a new id each day, and so becomes unread again.
     pub id: String,
     /// In which topic.
     pub topic: TopicName,
     /// The id of that topic.
     pub topic_id: TopicId,
-    /// The time of the label, or of the newest post that waits.
+    /// When the role was changed, or the time of the newest post that waits for approval.
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub at: UnixMs,

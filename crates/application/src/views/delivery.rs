@@ -1,5 +1,4 @@
-//! The views of how far one of the user's own posts has been delivered: a count for its mark, and the list of
-//! recipients.
+//! The views of how far one of the user's own posts has been delivered: a count for its icon, and who has received it.
 //!
 //! `use_cases::delivery` computes them from the receipts that other devices send.
 
@@ -8,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{AuthorView, json};
 
-/// How far an own post has come. The author's own devices never count.
+/// How far one of the user's posts has been delivered. The user's other devices never count as recipients.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
@@ -16,34 +15,35 @@ pub enum Reach {
     /// Nobody has confirmed it.
     #[default]
     Waiting,
-    /// Somebody has confirmed it. A public topic goes no further.
+    /// Somebody has confirmed it. This is the last stage in a public topic, whose members nobody can count.
     Somebody,
     /// Every other member has confirmed it.
     Everybody,
 }
 
-/// How many people have an own post. A person has it when one of their devices confirms it, or when
-/// they have replied or reacted to it.
+/// How many people have received one of the user's posts. A person has it when one of their devices confirms it, or
+/// when they have replied or reacted to it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct DeliveryView {
     /// How far it has come.
     pub reach: Reach,
-    /// The other members who have confirmed it; `None` in a public topic.
+    /// How many other members have confirmed it; `None` in a public topic.
     pub confirmed: Option<usize>,
-    /// All other members; `None` in a public topic.
+    /// How many other members there are; `None` in a public topic.
     pub people: Option<usize>,
-    /// Since when somebody who is counted has not confirmed that they still have the post's files; `None` if all
-    /// have within ten minutes.
+    /// Since when a counted member's confirmation of the post's files is out of date. Devices repeat that they still
+    /// have a file, and this is `None` if all have done so within ten minutes.
     #[serde(default, with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub files_unconfirmed_since: Option<UnixMs>,
-    /// Whether a paired device has it, while nobody else has confirmed it. That device may have passed it on.
+    /// Whether another of the user's devices has it, while nobody else has confirmed it. That device may have passed it
+    /// on.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_on_own_device: bool,
-    /// Whether it was read back from a relay of the topic's mailbox, which another person uses too. That says nothing
-    /// of the post's files, and only a running node knows it.
+    /// Whether it waits in the topic's mailbox: the node has read it back from a Nostr relay that another member uses
+    /// too. That says nothing of the post's files, and only a running node knows it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_in_mailbox: bool,
@@ -83,17 +83,17 @@ impl DeliveryView {
     }
 }
 
-/// Who has an own event.
+/// The members who have received one of the user's events, and those who have not.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ReceiptsView {
-    /// The count; `None` unless it was written on this device, which alone gets its receipts.
+    /// The count. `None` unless the event was written on this device, because receipts go only to the writing device.
     pub delivery: Option<DeliveryView>,
     /// The other members, in the order in which they confirmed it. Empty in a public topic.
     pub recipients: Vec<RecipientView>,
 }
 
-/// Another member, and whether they have an own event.
+/// Another member, and whether they have received the user's event.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct RecipientView {
@@ -101,7 +101,7 @@ pub struct RecipientView {
     pub author: AuthorView,
     /// Whether one of their devices has confirmed it.
     pub has_it: bool,
-    /// When the first did; `None` also for a receipt that an earlier release stored.
+    /// When the first of their devices confirmed it. `None` if none has, or if an older version stored the receipt.
     #[serde(with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub at: Option<UnixMs>,

@@ -10,7 +10,8 @@ use super::{ChecklistView, json};
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum DeviceKind {
-    /// It has the person's member keys: it can invite, remove, add devices and make a complete backup.
+    /// It has the person's member keys, which control their membership in private topics. So it can invite, remove, add
+    /// devices and make a complete backup.
     Full,
     /// It reads, writes and lets invited people in.
     Limited,
@@ -22,7 +23,7 @@ pub enum DeviceKind {
 pub struct Loss {
     /// Nobody can get into it: it was erased or destroyed.
     pub is_wiped: bool,
-    /// The person's owner keys were on it.
+    /// It held owner keys, with which a thief could take over the private topics that the person founded.
     pub had_owner_keys: bool,
 }
 
@@ -35,7 +36,7 @@ impl Default for Loss {
     }
 }
 
-/// A device of the person whose profile this is.
+/// One of the user's devices.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct OwnDeviceView {
@@ -50,14 +51,14 @@ pub struct OwnDeviceView {
     #[serde(with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub since: Option<UnixMs>,
-    /// When this node heard of it last; `None` if it has not since it started.
+    /// When this node last saw it online; `None` if it has not since the node started.
     #[serde(with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub last_seen: Option<UnixMs>,
     /// The private topics that it can read.
     pub topics: Vec<TopicName>,
-    /// How many of the joined topics it does not have yet; `None` if it has not looked yet, or was not
-    /// added by `kukuri device add`.
+    /// How many of the joined topics it does not have yet; `None` if it has never synced, or was not added by `kukuri
+    /// device add`.
     pub lacks: Option<u64>,
     /// Its name; `None` if it has not published one.
     #[serde(default)]
@@ -76,11 +77,12 @@ pub struct OwnDeviceView {
 pub struct OwnDevicesView {
     /// The devices.
     pub devices: Vec<OwnDeviceView>,
-    /// How many joined topics they share.
+    /// The number of joined topics that are synced between them.
     pub topics: u64,
     /// Whether this device can add others. A limited one cannot.
     pub can_add: bool,
-    /// Whether the devices have stopped syncing because a full one was lost. They must be paired again.
+    /// Whether the devices have stopped syncing because a full one was lost, which could read all that they sync. They
+    /// must be paired again.
     #[serde(default)]
     pub is_closed: bool,
     /// Whether another device of the person has removed this one.
@@ -105,7 +107,7 @@ pub struct DeviceRemovedView {
     pub topics: Vec<TopicName>,
     /// The private topics in which it stays, because no key on this device can remove it.
     pub kept: Vec<TopicName>,
-    /// Those of `topics` whose member key it had. With that key a thief can return.
+    /// Those of `topics` for which it had the user's member key. With that key, a thief can add a device again.
     pub has_key_of: Vec<TopicName>,
     /// Whether the removal has stopped the sync between the user's devices. The others must be paired again.
     #[serde(default)]

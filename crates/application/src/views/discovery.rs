@@ -1,4 +1,4 @@
-//! The answer of `kukuri explain`: how a topic's members were searched for, and what keeps them away.
+//! The answer of `kukuri explain`: how a topic's members were searched for, and why none is connected.
 
 use kukuri_domain::peer::ConnectionState;
 use serde::{Deserialize, Serialize};
@@ -16,12 +16,12 @@ pub struct ExplainView {
     pub state: Option<ConnectionState>,
     /// Each way of finding members, such as the DHT, in a fixed order.
     pub sources: Vec<SourceView>,
-    /// Attempts, oldest first.
+    /// The attempts to find and reach members, oldest first.
     pub attempts: Vec<AttemptView>,
     /// Who is connected.
     pub peers: Vec<PeerView>,
-    /// The cause that keeps members or their posts away, with its remedy. Empty while everything works, and while the
-    /// search is not finished.
+    /// The reason why members or their posts do not reach this node, with its remedy. Empty while everything works, and
+    /// while the search is not finished.
     #[serde(flatten)]
     pub conclusion: Conclusion,
 }

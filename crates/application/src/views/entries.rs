@@ -1,7 +1,7 @@
 //! The view of one write to a topic's key-value store, which all the `kv` commands share.
 //!
-//! Members may write the same key at the same time. Each write has a hybrid logical clock, and the one with the
-//! greatest clock is the key's current write.
+//! Members may write the same key at the same time. Each write has a logical timestamp (its *clock*, from a hybrid
+//! logical clock), and the one with the greatest timestamp is the key's current write.
 
 use data_encoding::BASE64;
 use kukuri_domain::{EntryKey, EntryValue, EventId, Hlc, UnixMs, entry::EntryRank};
@@ -17,7 +17,7 @@ use crate::ports::{PostState, StoredEntry};
 pub enum Outcome {
     /// It is the key's current value.
     Won,
-    /// A write with a greater clock has replaced it.
+    /// A write with a greater logical timestamp has replaced it.
     Lost,
     /// It is the current write, but the key has no value: it is a deletion, or has expired.
     Deleted,
@@ -45,9 +45,9 @@ pub struct EntryView {
     pub revision: EventId,
     /// By whom.
     pub author: AuthorView,
-    /// Its hybrid logical clock, which orders the writes to a key.
+    /// Its logical timestamp, which orders the writes to a key.
     pub clock: Hlc,
-    /// When, by the greatest clock that the author knew of.
+    /// When it was written, taken from `clock`. It is later than the author's wall time if they had seen a later write.
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub written_at: UnixMs,
@@ -79,7 +79,7 @@ impl EntryView {
         Self::of(stored, outcome)
     }
 
-    /// A write that lost; `None` for an event that is no write.
+    /// The view of a write that another has replaced. `None` if the event is not a write.
     pub fn lost(stored: StoredEntry) -> Option<Self> {
         Self::of(stored, Outcome::Lost)
     }
@@ -116,7 +116,7 @@ impl EntryView {
         self.value.is_none() && self.value_base64.is_none() && self.expires_at.is_some()
     }
 
-    /// Its place among all writes to the key.
+    /// Its rank among all writes to the key. The greatest rank wins.
     pub fn rank(&self) -> EntryRank {
         EntryRank {
             clock: self.clock,

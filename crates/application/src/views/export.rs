@@ -15,17 +15,18 @@ pub struct ExportView {
     pub topics: u64,
     /// Exported messages.
     pub messages: u64,
-    /// Exported values.
+    /// Exported values of the key-value store.
     pub values: u64,
     /// Exported files of messages and values.
     pub files: u64,
-    /// Files that this device lacks, or does not show yet.
+    /// Files that this device lacks, or hides until the user asks for them.
     pub missing_files: u64,
-    /// Messages that were left out because they have a timer.
+    /// Messages that were left out because they are disappearing messages.
     pub expiring_messages: u64,
     /// Messages that lost an invite or a key, and values and files that were left out because they hold one.
     pub secrets: u64,
-    /// Topics in which messages may be missing, because they were recreated, long out of touch, or at their quota.
+    /// Topics in which messages may be missing, because the topic was recreated after a theft, was not synced for a
+    /// long time, or has reached its quota.
     pub incomplete_topics: u64,
 }
 

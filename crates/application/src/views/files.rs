@@ -24,7 +24,7 @@ pub struct FileView {
     pub n: usize,
     /// Its hash and size.
     pub id: FileId,
-    /// The line that stands for it in the event's text, and is not to be shown.
+    /// The URL that refers to it in the event's text. A front end shows the file in its place.
     pub url: String,
     /// A name that is safe to show and to save under.
     pub name: String,
@@ -39,7 +39,7 @@ pub struct FileView {
     pub width: Option<u32>,
     /// The height that the author claims for a picture.
     pub height: Option<u32>,
-    /// The placeholder of a picture. It may be malformed.
+    /// A blurred placeholder for a picture, in the `blurhash` format. The author wrote it, so it may be malformed.
     pub blurhash: Option<String>,
     /// The author's description.
     pub alt: Option<String>,
@@ -51,16 +51,16 @@ pub struct FileView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub waveform: Option<Vec<u8>>,
-    /// The number of the picture in the same post that stands for this video.
+    /// For a video, the number `n` of the file in the same post that is its preview picture.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub poster: Option<usize>,
-    /// The id of an event with a small copy of this picture, to show while the file is not here. A `post` event never
-    /// has it.
+    /// The id of an event with a small copy of this picture, to show while the file is not here. A subscription's
+    /// `post` event never has this field.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub small_copy: Option<EventId>,
-    /// How much of it this device has. In a `post` or `entry` event, the state is always `absent`.
+    /// How much of it this device has. In a subscription's `post` or `entry` event, the state is always `absent`.
     #[serde(flatten)]
     pub availability: Availability,
 }
@@ -115,26 +115,27 @@ pub struct Availability {
     pub state: FileState,
     /// The bytes that are here.
     pub have: u64,
-    /// Whether it is being fetched, or will be by itself.
+    /// Whether it is being downloaded, or is queued for that.
     pub is_wanted: bool,
     /// From how many members pieces come at the moment.
     pub providers: usize,
     /// How many other devices have said that they have it.
     pub held_by: usize,
-    /// Since when one of those devices has not confirmed that; `None` if all have within ten minutes.
+    /// Since when the claim of one of those devices is out of date. Devices repeat that they still have a file, and
+    /// this is `None` if all have done so within ten minutes.
     #[serde(default, with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub unconfirmed_since: Option<UnixMs>,
     /// Whether the user keeps it, so that it is never evicted.
     pub is_kept: bool,
-    /// Whether it was fetched in a public topic without the user asking. It then has no preview until `file.fetch` asks
-    /// for it, or `file.look` finds that its author is no stranger.
+    /// Whether it was fetched in a public topic without the user asking. It is then not shown until the user asks for
+    /// it (`file.fetch`), or until it comes onto the screen (`file.look`) and its author is not a stranger.
     #[serde(default)]
     pub is_hidden: bool,
 }
 
 impl Availability {
-    /// Whether the file is here, or wanted with nothing in its way.
+    /// Whether the file is here, or is queued for download and nothing blocks that.
     pub(crate) fn is_here_or_coming(&self) -> bool {
         match self.state {
             FileState::Here => true,
@@ -179,9 +180,9 @@ pub enum FileState {
     Nobody,
     /// It is too large for a relay, and there is no direct path to those who have it. The node keeps trying.
     Relayed,
-    /// The ceiling is reached, or the disk is full. It comes by itself when there is room.
+    /// The ceiling is reached, or the disk is full. The node fetches it when there is space again.
     NoRoom,
-    /// Storing it failed for another reason, which the log names. It is tried again by itself.
+    /// Storing it failed for another reason, which the node's log file names. The node tries again.
     NotStored,
     /// It was removed to make room, and can be fetched again.
     Evicted,
@@ -209,16 +210,17 @@ pub struct FileProgress {
 pub struct FileDetails {
     /// The file, as the first event that names it describes it.
     pub file: FileView,
-    /// The people whose devices have it, as far as they are known. One's own other devices count as oneself.
+    /// The people whose devices have it, as far as they are known. The user is listed if another of their devices has
+    /// it.
     pub holders: Vec<AuthorView>,
 }
 
 /// A file that a page may play.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlayableFile {
-    /// Where it lies.
+    /// Its path on the disk.
     pub path: String,
-    /// Its MIME type, by its bytes.
+    /// Its MIME type, as detected from its content.
     #[serde(rename = "type")]
     pub mime: String,
 }
@@ -231,7 +233,7 @@ pub struct SmallCopyView {
 }
 
 impl SmallCopyView {
-    /// The picture's bytes; `None` if the text is no base64.
+    /// The picture's bytes; `None` if the text is not valid base64.
     pub fn decode(&self) -> Option<Vec<u8>> {
         BASE64.decode(self.base64.as_bytes()).ok()
     }
@@ -249,7 +251,7 @@ pub struct InspectedFile {
     pub kind: MediaKind,
     /// Why it is sent as a file, if it is some sort of picture that cannot be shown.
     pub no_picture: Option<NoPicture>,
-    /// Whether its bytes say where it was taken. That matters if they are sent unchanged.
+    /// Whether its metadata says where it was taken. That matters if the file is sent unchanged.
     pub has_location: bool,
     /// The metadata that is removed from it before sending, unless the user wants the original.
     #[serde(default)]
@@ -264,7 +266,7 @@ pub struct InspectedFile {
 pub struct FileUsage {
     /// The number of complete files.
     pub files: u64,
-    /// All bytes: of files, parts and previews.
+    /// The total size of complete files, partly downloaded files and previews.
     pub bytes: u64,
     /// Of those, the files that the user has posted.
     pub own_bytes: u64,
@@ -280,16 +282,18 @@ pub struct FileUsage {
     pub preview_bytes: u64,
     /// The most that they may take; `None` for no ceiling.
     pub ceiling_bytes: Option<u64>,
-    /// Own files that no other device is known to have.
+    /// The number of the user's files that no other device is known to have.
     pub only_here: u64,
     /// Whether own, kept and private files take 80 % of the ceiling, or leave no room for one that is missing.
     #[serde(default)]
     pub is_nearly_full: bool,
-    /// Of `private_bytes`, the files whose author has no device left in the topic. They are evicted last.
+    /// Of `private_bytes`, the files whose author has no device left in the topic. They may be the last copies, so they
+    /// are evicted last.
     #[serde(default)]
     #[cfg_attr(feature = "typescript", ts(type = "number"))]
     pub last_copy_bytes: u64,
-    /// Whether those come near half of a ceiling that is nearly full. Beyond that half they are evicted too.
+    /// Whether those last copies may soon be evicted. They are protected up to half of the ceiling. This is set when
+    /// they come near that half and `is_nearly_full` is set too.
     #[serde(default)]
     pub has_last_copies_at_risk: bool,
 }
@@ -298,10 +302,10 @@ pub struct FileUsage {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct MissingFiles {
-    /// Those that this device has yet to fetch.
+    /// How many this device has yet to fetch.
     #[serde(default)]
     pub files_not_here: usize,
-    /// Own ones that no other device is known to have.
+    /// How many of the user's own files no other device is known to have.
     #[serde(default)]
     pub files_only_here: usize,
 }
@@ -331,7 +335,7 @@ pub struct ForgottenView {
     pub at: UnixMs,
 }
 
-/// A file, and a topic for which it is here.
+/// A file, and a topic for which this device has stored it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct TopicFile {
@@ -350,7 +354,7 @@ impl From<FileKey> for TopicFile {
     }
 }
 
-/// The photos that are here.
+/// The profile photos of people and the photos of private topics that this device has.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct PhotosView {
@@ -360,7 +364,7 @@ pub struct PhotosView {
     pub topics: Vec<TopicPhoto>,
 }
 
-/// The photo of a person.
+/// A person's profile photo.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct PersonPhoto {

@@ -23,7 +23,7 @@ pub struct InboxItemView {
     pub topic_id: TopicId,
     /// Why it is there.
     pub reason: InboxReason,
-    /// When it was written, by its author's clock; of several reactions the latest.
+    /// When it was written, by its author's clock. For several reactions to one post, it is the time of the latest.
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub at: UnixMs,
@@ -35,7 +35,7 @@ pub struct InboxItemView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub reaction: Option<String>,
-    /// What they wrote, or to which post they reacted.
+    /// The post that they wrote, or the one to which they reacted.
     pub post: PostView,
     /// Its id, the same on each device. Another reaction to the post gives it a new one.
     #[serde(default)]
@@ -66,7 +66,8 @@ impl InboxItemView {
     }
 }
 
-/// The last 16 digits of the post's id; for a reaction, `+` and its time in base 36 follow.
+/// Builds an item's id from the last 16 hexadecimal digits of its post's id. For a reaction, `+` and its time in base
+/// 36 follow, so that a further reaction makes the item unread again.
 fn id_of(item: &InboxItem) -> String {
     let mut id = item.post.event.id().to_string().split_off(48);
     if item.reason == InboxReason::Reaction {
@@ -97,14 +98,17 @@ pub struct RequestView {
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub at: UnixMs,
-    /// When it ends.
+    /// When it expires.
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub expires_at: UnixMs,
-    /// Whether this person ever wrote with them.
+    /// Whether the sender is no stranger: the request came through a private topic, or the user has replied to them
+    /// there or has a direct message with them.
     pub is_known: bool,
-    /// The safety words, if the two already have a direct message. The sender could then be a thief, so only the
-    /// request `talk` accepts it.
+    /// The five safety words to compare with the sender by voice, if the two already have a direct message.
+    ///
+    /// A request for another one could come from a thief with the sender's stolen device. So `request.accept` refuses
+    /// it, and only the request `talk` accepts it.
     #[serde(default)]
     pub anew_words: Option<String>,
     /// Their newest message, if they ask for their first direct message with the user through a private topic.
@@ -129,11 +133,13 @@ impl RequestView {
     }
 }
 
-/// A first message of a direct message, shown until its post is on this device.
+/// A short copy of a message that was sent along with the request for a direct message.
+///
+/// It is shown until the full post reaches this device, which needs both people to have joined.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct FirstLine {
-    /// The id for `edit` and `delete`, if the line waits on this device.
+    /// The id for `edit` and `delete`, if the message was written on this device and still waits there.
     pub id: Option<EventId>,
     /// Who wrote it.
     pub author: AuthorView,
@@ -149,7 +155,7 @@ pub struct FirstLine {
     pub is_cut: bool,
     /// Whether the other person wrote it, and the user has not seen it on this device.
     pub is_new: bool,
-    /// Whether the user wrote it, and it waits in the mailbox of a shared topic.
+    /// Whether the user wrote it, and it waits at the Nostr relays (the mailbox) of a topic that the two share.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_in_mailbox: bool,
@@ -192,17 +198,18 @@ pub struct FirstMessage {
 pub struct SentRequestView {
     /// To whom.
     pub to: AuthorView,
-    /// The topic or talk to which it invites.
+    /// The private topic or direct message to which it invites.
     pub topic: TopicName,
     /// Its id.
     pub topic_id: TopicId,
-    /// Whether that is a talk.
+    /// Whether that is a direct message.
     pub is_talk: bool,
     /// The shared topics through which it is sent.
     pub through: Vec<TopicId>,
     /// Whether the node has stopped sending it: after 90 days, or because it has no way to.
     pub is_undelivered: bool,
-    /// Whether it is held back because a thief may read every topic that the two share. It is sent when one is safe.
+    /// Whether it is held back because a stolen device may still read every topic that the two share, and a thief could
+    /// then use the invite. It is sent as soon as one of those topics is safe.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub waits_for_safe_topic: bool,
@@ -216,18 +223,19 @@ pub struct TalkView {
     pub with: AuthorView,
     /// Whether they have joined; `None` while no node is running.
     pub has_come: Option<bool>,
-    /// Whether either has left it, or somebody else has used its ticket. `talk` then founds a new one.
+    /// Whether either has left it, or somebody else has used its invite. The request `talk` then founds a new one.
     #[serde(default)]
     pub is_over: bool,
-    /// Whether it is over because they have lost every device that was in it. Meeting a restored one undoes that.
+    /// Whether it is over because the other person has lost every device that had access to it. It resumes if this node
+    /// meets a device that they have restored from a backup.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub has_lost_device: bool,
-    /// The safety words of the request, until the other person has joined. That person is shown them too if the two had
-    /// a direct message before.
+    /// The five safety words of the request, which the two can compare by voice. They are present until the other
+    /// person has joined. That person is shown them too if the two had a direct message before.
     #[serde(default)]
     pub words: Option<String>,
-    /// The newest that they wrote, until the posts of the talk have arrived.
+    /// The newest message that came with their request, until the posts of the direct message have arrived.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub message: Option<FirstMessage>,
@@ -235,7 +243,8 @@ pub struct TalkView {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<FirstLine>>", optional))]
     pub lines: Vec<FirstLine>,
-    /// Why own messages stay on this device until the talk opens; `None` also while no node is running.
+    /// Why the user's messages stay on this device until the other person has joined. `None` if they do not, and while
+    /// no node is running.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub hold: Option<Hold>,
@@ -251,7 +260,7 @@ pub struct FoundedView {
     pub invited: Vec<InvitedView>,
 }
 
-/// Somebody who was invited through the topic that they were in.
+/// Somebody to whom an invite was sent through a topic that they share with the user.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct InvitedView {

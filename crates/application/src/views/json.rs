@@ -23,15 +23,15 @@ pub(super) mod post_state {
     use super::*;
     use crate::ports::PostState;
 
-    /// How far a post has come.
+    /// How far a post has been delivered.
     #[derive(Serialize, Deserialize)]
     #[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "PostState"))]
     pub(in super::super) struct Form {
         /// Whether it is on the disk here; always so for a post that is shown.
         stored: bool,
-        /// Neighbours that it was broadcast to at the latest broadcast.
+        /// The number of neighbours to which it was sent in the latest broadcast.
         sent_to: u32,
-        /// Distinct peers that said they hold it.
+        /// The number of distinct peers that have confirmed that they store it.
         held_by: u32,
     }
 

@@ -19,26 +19,27 @@ pub struct MailboxView {
     pub proposal: Option<MailboxProposal>,
     /// The proposal, if the user has declined all of its relays. They can still accept it.
     pub declined: Option<MailboxProposal>,
-    /// The other members who were not seen at these relays; `None` until one was read.
+    /// The other members of whom no parcel was found at these relays; `None` until a relay has been read.
     pub missing: Option<Vec<AuthorView>>,
-    /// The members who use it but encrypt nothing for this device. They do not know the device yet, or it was removed.
+    /// The members who use it but encrypt nothing for this device. They have not yet learnt that this device is a
+    /// member, or it was removed.
     pub unaware: Vec<AuthorView>,
     /// Why posts are not put into it at the moment.
     pub pause: Option<MailboxPause>,
     /// The number of parcels that wait to be uploaded, at all relays together.
     pub waiting: usize,
-    /// Whether the topic's log, with every removal, is in the mailbox.
+    /// Whether the topic's membership log, with every removal, is in the mailbox.
     pub has_log: bool,
-    /// The time from which messages may be missing here, because the mailbox was not read for three weeks.
+    /// The period from which this device may lack messages, because the mailbox was not read for three weeks.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub gap: Option<MailboxGap>,
-    /// How many own messages that a member has not confirmed are not in the mailbox yet.
+    /// How many of the user's messages are neither confirmed by every member nor in the mailbox yet.
     #[serde(default)]
     #[cfg_attr(feature = "typescript", ts(as = "Option<usize>", optional))]
     pub unsent: usize,
-    /// How many unconfirmed own messages were dropped from it or found no room, among the newest few thousand. They may
-    /// have arrived all the same.
+    /// How many of the user's unconfirmed messages were dropped from the mailbox or did not fit into it. Only the
+    /// newest few thousand are checked. They may have reached the members directly all the same.
     #[serde(default)]
     #[cfg_attr(feature = "typescript", ts(as = "Option<usize>", optional))]
     pub left_out: usize,
@@ -48,7 +49,7 @@ pub struct MailboxView {
     pub runs_twice: bool,
 }
 
-/// A time from which messages may be missing.
+/// A period from which messages may be missing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct MailboxGap {
@@ -63,7 +64,7 @@ pub struct MailboxGap {
 }
 
 impl MailboxView {
-    /// Whether this device uses a relay.
+    /// Whether this device uses a relay. One from which it is only erasing its parcels does not count.
     pub fn is_on(&self) -> bool {
         let mut relays = self.relays.iter();
         relays.any(|relay| relay.state != MailboxRelayState::Clearing)
@@ -81,7 +82,7 @@ impl MailboxView {
     }
 }
 
-/// One relay of a mailbox. Its times and its failure are those of all topics that use it.
+/// One relay of a mailbox. Its times and its failure belong to the relay, and are the same for all topics that use it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct MailboxRelay {
@@ -89,7 +90,7 @@ pub struct MailboxRelay {
     pub url: RelayUrl,
     /// Its state.
     pub state: MailboxRelayState,
-    /// Whether this is a direct message that got the relay from a topic which its two people share.
+    /// Whether the topic is a direct message, and has taken this relay over from a topic which its two people share.
     pub is_inherited: bool,
     /// When it last answered a fetch.
     #[serde(with = "json::time_option")]
@@ -101,7 +102,8 @@ pub struct MailboxRelay {
     pub stored_at: Option<UnixMs>,
     /// Its last failure, unless it has recovered.
     pub failure: Option<MailboxFailure>,
-    /// Whether this topic was read there to the end on the present connection, also if the relay refuses writes.
+    /// Whether the node has read all of this topic's parcels there since it last connected. That can be true even if
+    /// the relay refuses writes.
     #[serde(default)]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_read: bool,
@@ -127,14 +129,14 @@ pub struct MailboxFailure {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct MailboxProposal {
-    /// The member. A thief of their device can write in their name.
+    /// The member who proposes them. This proves little, since a thief with their device could sign in their name.
     pub by: AuthorView,
     /// The relays.
     pub relays: Vec<RelayUrl>,
 }
 
-/// The changes that a browser has made to a topic's mailbox, and that nobody has changed since. They also affect the
-/// direct messages that get their relays from this topic.
+/// The changes that a browser has made to a topic's mailbox, and that nobody has changed since. The user can revert
+/// them if that browser's phone is lost. They also affect the direct messages that get their relays from this topic.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct MailboxChangeView {
@@ -146,7 +148,7 @@ pub struct MailboxChangeView {
     pub added: Vec<RelayUrl>,
     /// The relays that it dropped.
     pub dropped: Vec<RelayUrl>,
-    /// The other relays that it said no to.
+    /// The proposed relays that it declined.
     pub declined: Vec<RelayUrl>,
     /// Whether it switched the mailbox off.
     pub is_switched_off: bool,

@@ -1,7 +1,9 @@
 //! The views of a private topic's membership: its members and their devices, its invites, and its log.
 //!
-//! The *log* is the list of signed *statements*, such as invites, joins and removals, from which every member computes
-//! who is in. A *ticket* is the secret text of an invite. `engine::members` builds these views from the log.
+//! The *membership log* is the list of signed *statements*, such as invites, joins and removals, from which every
+//! member computes who belongs to the topic. `engine::members` builds these views from it. A *ticket* is the secret
+//! text of an invite. Each person has a *member key*, which gives their devices access. The *owner key* founded the
+//! topic and names its admins.
 
 use kukuri_domain::{AuthorId, EventId, PeerId, TopicId, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
@@ -13,7 +15,7 @@ use super::{AuthorView, PostView, json};
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum MemberChange {
-    /// They came.
+    /// They joined.
     Came,
     /// They left, or were removed.
     Went,
@@ -38,9 +40,9 @@ pub enum Role {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct MembersView {
-    /// Everybody who is in: the owner, the admins, the others, each by the time they came.
+    /// All members: first the owner, then the admins, then the others, each group in the order of joining.
     pub members: Vec<MemberView>,
-    /// What the members should look into.
+    /// Signs of trouble that the members should check.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(
         feature = "typescript",
@@ -48,21 +50,21 @@ pub struct MembersView {
     )]
     pub warnings: Vec<MemberWarning>,
     /// Warnings that the members have not yet accepted this device after a restore. They have their own field, because
-    /// earlier clients fail on them among the `warnings`.
+    /// the clients of older versions would fail to parse them in `warnings`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(
         feature = "typescript",
         ts(as = "Option<Vec<MemberWarning>>", optional)
     )]
     pub loss_warnings: Vec<MemberWarning>,
-    /// Those who left and were not removed. Their member key is still in, so an admin can remove them.
+    /// The people who left, and were not removed. Their member key is still valid, so an admin may want to remove them.
     #[serde(default)]
     pub left: Vec<AuthorView>,
     /// Those of `left` whose devices removed each other. An admin must remove them and invite them again.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<AuthorView>>", optional))]
     pub locked_out: Vec<AuthorView>,
-    /// What this device may do; `None` from a node of an earlier release.
+    /// What this device may do; `None` if the node runs an older version.
     #[serde(default)]
     pub access: Option<Access>,
 }
@@ -74,13 +76,13 @@ pub struct MembersView {
 pub enum Access {
     /// It can invite and remove.
     Admin,
-    /// Its person is an admin, but the key is on another device.
+    /// Its person is an admin, but the member key that signs invites and removals is on another of their devices.
     KeyElsewhere,
     /// Its person is a plain member.
     Member,
-    /// It is out, and its person is still in with another device.
+    /// It was removed, but its person is still a member with another device.
     DeviceRemoved,
-    /// Its person is not in.
+    /// Its person is not a member.
     Out,
 }
 
@@ -92,15 +94,15 @@ pub struct HeardView {
     pub topic: TopicName,
     /// Its id.
     pub topic_id: TopicId,
-    /// Whether a device of another person has it.
+    /// Whether a device of another person has received that statement.
     pub heard: bool,
-    /// Whether there is another person who could hear it.
+    /// Whether there is another person who could receive it.
     pub has_others: bool,
-    /// Another device of this person that has it, and passes it on.
+    /// Another of the user's devices that has received it, and will pass it on.
     pub own_device: Option<PeerId>,
 }
 
-/// A sign that somebody may be in a topic who should not be, or that members have lost each other.
+/// A sign that somebody may be in a topic who should not be, or that members can no longer reach each other.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "what", rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
@@ -120,20 +122,20 @@ pub enum MemberWarning {
         /// Its endpoint.
         peer_id: PeerId,
     },
-    /// A member's restored device refuses this one, because its log does not have it. If that lasts, a new invite is
-    /// needed.
+    /// A member's device refuses this one. It was restored from a backup, and its membership log does not list this
+    /// device. If that lasts, the user needs a new invite.
     UnknownTo {
         /// Whose device it is.
         member: AuthorView,
     },
-    /// No member has answered since this device was restored from a backup, or entered with the owner key's file.
+    /// No member has answered since this device was restored from a backup, or joined with an owner key from a file.
     Unanswered,
-    /// The owner has returned, but their old member keys are removed only after a member has answered. This device
-    /// knows of no other member.
+    /// The owner has joined again with the owner key and a new member key. Their old member keys are removed only after
+    /// another member has answered, but this device knows of no other member. `topic.return_alone` ends the wait.
     ReturnWaits,
 }
 
-/// Somebody who is in.
+/// A member of a private topic.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct MemberView {
@@ -141,7 +143,7 @@ pub struct MemberView {
     pub author: AuthorView,
     /// What they may do.
     pub role: Role,
-    /// When they came, by their own clock.
+    /// When they joined, by their own clock.
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub since: UnixMs,
@@ -163,8 +165,7 @@ pub struct DeviceView {
     #[serde(with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub last_seen: Option<UnixMs>,
-    /// When this node first met it under the topic's present secret; `None` if it has not since it
-    /// started.
+    /// When this node first saw it use the topic's present secret; `None` if it has not since the node started.
     #[serde(with = "json::time_option", default)]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub secret_since: Option<UnixMs>,
@@ -180,11 +181,11 @@ pub struct TicketPreview {
     pub inviter: AuthorView,
     /// Whether it is for one person.
     pub once: bool,
-    /// When it ends; `None` for never.
+    /// When it expires; `None` if it never does.
     #[serde(with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub expires_at: Option<UnixMs>,
-    /// The safety words. The inviter sees the same if nobody has replaced the ticket.
+    /// The five safety words, to compare by voice. The inviter sees the same ones if nobody has replaced the ticket.
     pub words: String,
 }
 
@@ -215,13 +216,13 @@ pub struct InviteView {
     pub at: UnixMs,
     /// Whether it is for one person.
     pub once: bool,
-    /// When it ends; `None` for never.
+    /// When it expires; `None` if it never does.
     #[serde(with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub expires_at: Option<UnixMs>,
-    /// Who has come by it.
+    /// The people who have joined with it.
     pub used_by: Vec<AuthorView>,
-    /// What the inviter recorded, such as "for Oma". Only their own devices know it.
+    /// The inviter's label for it, such as "for Oma". Only their own devices know it.
     #[serde(default)]
     pub label: Option<String>,
     /// The safety words, while it is open. Only the device that made the ticket knows them, and only if the ticket was
@@ -229,7 +230,7 @@ pub struct InviteView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub words: Option<String>,
-    /// Whether it is used up, has ended or was revoked.
+    /// Whether it is used up, has expired or was revoked.
     #[serde(default)]
     pub is_closed: bool,
 }
@@ -244,13 +245,14 @@ pub struct TicketView {
     pub id: EventId,
     /// Whether it is for one person.
     pub once: bool,
-    /// When it ends; `None` for never.
+    /// When it expires; `None` if it never does.
     #[serde(with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub expires_at: Option<UnixMs>,
-    /// The words that both sides see.
+    /// The five safety words, which the invited person sees too. The two compare them by voice.
     pub words: String,
-    /// Whether any member who is online can answer it. If not, only the devices that it names can.
+    /// Whether any member who is online can let the invited person in. If not, only the devices that the ticket names
+    /// can. It is set for an invite that expires.
     #[serde(default)]
     pub has_meeting_place: bool,
 }
@@ -261,7 +263,7 @@ impl std::fmt::Debug for TicketView {
     }
 }
 
-/// The removal of a person who has not come back.
+/// The removal of a person who has not joined again since.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RemovalView {
     /// Who was removed.
@@ -269,12 +271,13 @@ pub struct RemovalView {
     /// When, by the clock of the admin.
     #[serde(with = "json::time")]
     pub at: UnixMs,
-    /// Whether this device was in the topic then.
+    /// Whether this device was already a member at that time.
     pub was_here: bool,
 }
 
 impl RemovalView {
-    /// Whether this is a post of the person that came after the removal, whatever time it claims.
+    /// Whether the removed person wrote this post after the removal. They could backdate it, so its time of arrival
+    /// decides where possible.
     pub fn is_before(&self, post: &PostView) -> bool {
         let came_at = if self.was_here {
             post.received_at
@@ -283,7 +286,7 @@ impl RemovalView {
             // to go by.
             post.event.order().at()
         };
-        // A statement has only whole seconds.
+        // Compare whole seconds, because the time of a statement has no milliseconds.
         post.event.author() == self.person && came_at.secs() > self.at.secs()
     }
 }
@@ -306,12 +309,13 @@ pub struct LogEntryView {
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub at: UnixMs,
-    /// Who wrote it; `None` where no statement says whose the key is.
+    /// Who wrote it; `None` if no statement says to whom the signing key belongs.
     pub by: Option<AuthorView>,
-    /// The device that wrote a join or a new secret. Any device with the key may have written the others.
+    /// The device that wrote a join or a new secret. `None` for other statements, which any device with the signing key
+    /// may have written.
     pub device: Option<PeerId>,
-    /// Whether the owner key signed it, or let its author in, after the founding. For that key's signature `by` names
-    /// the founder, although anybody who has the key could have made it.
+    /// Whether the owner key was used after the founding: it signed this statement, or let its author in. If it signed,
+    /// `by` names the founder, although a thief with that key could have done so too.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub by_owner_key: bool,
@@ -345,22 +349,22 @@ pub enum LogWhat {
     Invited {
         /// Whether it is for one person.
         once: bool,
-        /// When it ends; `None` for never.
+        /// When it expires; `None` if it never does.
         #[serde(with = "json::time_option")]
         #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
         expires_at: Option<UnixMs>,
     },
     /// An invite was closed.
     Withdrew {
-        /// Which; `None` for all that there were.
+        /// The invite; `None` if all invites up to then were closed.
         invite: Option<EventId>,
-        /// Whether it was for one person, who had come.
+        /// Whether it was an invite for one person, and that person had already joined.
         #[serde(default)]
         is_used: bool,
     },
-    /// Somebody came by an invite.
+    /// Somebody joined with an invite.
     Joined {
-        /// By which; `None` for the founder.
+        /// The invite; `None` for the founder.
         invite: Option<EventId>,
         /// Whether the attempt failed, so that they were not let in.
         #[serde(default)]

@@ -1,7 +1,8 @@
 //! The views of a move from a private topic to the one that replaces it.
 //!
-//! If a thief has a topic's owner key, the owner *recreates* the topic. The old one then shows a warning, and each
-//! member decides whether to *move* to the new one or to stay. `use_cases::recovery` explains the steps.
+//! The *owner key* that founded a topic cannot be revoked. So if a thief has it, the owner *recreates* the topic. The
+//! old one then shows a warning, and each member decides whether to *move* to the new one or to stay.
+//! `use_cases::recovery` explains the steps.
 
 use kukuri_domain::{EventId, TopicId, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
@@ -12,13 +13,14 @@ use super::{AuthorView, json};
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ReplacedView {
-    /// The owner who has recreated it. The thief of her device can write in her name too.
+    /// The owner who has recreated it. The thief can sign in the owner's name too, so the warning itself may be forged.
     pub by: AuthorView,
     /// The new topic; `None` until this person has joined it.
     pub new_topic: Option<TopicName>,
     /// Its id.
     pub new_topic_id: Option<TopicId>,
-    /// Whether the user has moved. The founder's node runs the old topic until everybody has come.
+    /// Whether the user has moved. The owner's node keeps the old topic running after that, until all members have
+    /// joined the new one.
     pub has_moved: bool,
     /// A topic to which the owner has invited this person, and that has not let them in yet.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -36,8 +38,8 @@ pub struct ReplacesView {
     pub topic_id: TopicId,
     /// What the user has chosen.
     pub state: MoveState,
-    /// The time from which messages of the old topic may be missing, if this device moved without syncing after the
-    /// owner's notice.
+    /// The time from which messages of the old topic may be missing, if this device moved without having synced the old
+    /// topic since the owner announced the new one.
     #[serde(
         default,
         with = "json::time_option",
@@ -52,7 +54,7 @@ pub struct ReplacesView {
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum MoveState {
-    /// There is none yet.
+    /// The user has not answered yet.
     Offered,
     /// They stay in the old topic, and can still move.
     Declined,
@@ -74,8 +76,8 @@ pub struct MoveOfferView {
     pub old_topic_id: TopicId,
     /// The owner of both.
     pub by: AuthorView,
-    /// The safety words of the invite by which this person joined, to be compared with the owner by voice. `None` for
-    /// the owner herself.
+    /// The safety words of the invite by which this person joined, to be compared with the owner by voice. `None` if
+    /// the user is the owner.
     pub words: Option<String>,
     /// The texts of those `messages` that nobody has confirmed.
     pub unconfirmed: Vec<String>,
@@ -95,7 +97,7 @@ pub struct UnconfirmedMessage {
     pub text: String,
     /// The members who have not confirmed it.
     pub lacking: Vec<AuthorView>,
-    /// Whether any member has.
+    /// Whether at least one member has confirmed it.
     pub is_confirmed_by_any: bool,
     /// When it disappears.
     #[serde(

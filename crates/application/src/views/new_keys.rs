@@ -1,32 +1,36 @@
 //! The views of replacing the user's member keys after a device was stolen.
 //!
-//! A member key lets its holder back into a private topic, so removing the device is not enough. An ordinary member
-//! asks an admin to confirm a new key, and an owner returns with the owner key. If the thief has the owner key too, the
-//! topic must be recreated.
+//! Each person has a *member key* for each private topic, with which they add devices. A thief who has it can come
+//! back, so removing the stolen device is not enough. An ordinary member asks an admin to confirm a new key. An owner
+//! *returns*: they let their new key in with the *owner key*, which founded the topic. If the thief has the owner key
+//! too, the topic must be recreated.
 
 use kukuri_domain::{EntryKey, TopicId, TopicName};
 use serde::{Deserialize, Serialize};
 
 use super::AuthorView;
 
-/// How this device replaces a stolen key in one topic. With it, the user need not follow the cure on the checklist.
+/// How this device replaces a stolen key in one topic. The checklist that follows a theft shows this in place of the
+/// manual steps (`Cure`).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "what", rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum Replacement {
-    /// The thief has the owner key. Make the topic anew, and send each person a ticket.
+    /// The thief has the owner key. The user must recreate the topic, and send each member an invite.
     Remake {
         /// The new topic; `None` until it is made.
         remade: Option<RemadeView>,
     },
     /// The node has joined with a new key. It removes the old one when another person has answered.
     Returning {
-        /// Whether the log names nobody else. If nobody ever joined, only the user can end the wait.
+        /// Whether the membership log names no other person. If nobody ever joined, only the user can end the wait.
         is_alone: bool,
     },
-    /// This person owns the topic, and the owner key is elsewhere. Bring it here, or return where it is.
+    /// This person owns the topic, and the owner key is elsewhere. They must bring it to this device, or replace their
+    /// member key on the device that has it.
     FetchOwnerKey,
-    /// The node has sent a request. Say the words to one of these people, by voice.
+    /// The node has asked for its new key to be confirmed. The user must tell one of these people the safety words by
+    /// voice, because the thief could send such a request too.
     Phone {
         /// Who can confirm it: the admins, or the owner for an admin.
         people: Vec<AuthorView>,
@@ -43,9 +47,10 @@ pub struct RemadeView {
     pub topic: TopicName,
     /// Its id.
     pub topic_id: TopicId,
-    /// The members of the old topic who have not come, and were not skipped.
+    /// The members of the old topic who have not joined the new one, except those for whom the owner has stopped
+    /// waiting.
     pub missing: Vec<AuthorView>,
-    /// The id of the old topic; `None` from a node of an earlier release.
+    /// The id of the old topic; `None` if the node runs an older version.
     #[serde(default)]
     pub old_topic_id: Option<TopicId>,
     /// Whether the old topic has stopped on this device, so that nothing is left to do.
@@ -58,7 +63,8 @@ pub struct RemadeView {
     /// it.
     #[serde(default)]
     pub joined: Vec<JoinedView>,
-    /// Up to 100 keys whose last change may be the thief's, and was not copied. Only `topic.remake` fills it.
+    /// Up to 100 keys of the key-value store whose last change was not copied, because the thief may have made it. Only
+    /// `topic.remake` fills it.
     #[serde(default)]
     #[cfg_attr(feature = "typescript", ts(type = "Array<string>"))]
     pub doubtful_entries: Vec<EntryKey>,

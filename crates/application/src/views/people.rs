@@ -30,13 +30,15 @@ pub struct ContactView {
     pub author: AuthorView,
     /// The name that only the user sees.
     pub nickname: Option<String>,
-    /// Whether they share a private topic or a talk with the user.
+    /// Whether they share a private topic or a direct message with the user.
     pub is_known: bool,
     /// Whether the user, or another known person, is shown under the same name.
     pub has_namesake: bool,
 }
 
-/// The mark that a front end shows beside a name, because anybody can take any name.
+/// The warning that a front end shows beside a name, because anybody can take any name.
+///
+/// A *known* person shares a private topic or a direct message with the user. Everybody else is a stranger.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]

@@ -61,13 +61,13 @@ pub struct NotificationView {
     /// The user's nickname for its author.
     #[serde(default)]
     pub nickname: Option<String>,
-    /// Whether it is history: a device of this person has read it, or it was written before this device
-    /// joined the topic.
+    /// Whether it is old news: a device of this person has read it, or it was written before this device joined the
+    /// topic.
     #[serde(default)]
     pub is_old: bool,
 }
 
-/// What to read again after a change on any device of this person.
+/// The data that a screen should read again, after a change on any of the user's devices.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
@@ -78,12 +78,12 @@ pub enum Changed {
     Preferences,
     /// A draft.
     Drafts,
-    /// A nickname, or the spelling of a topic.
+    /// A nickname or the spelling of a topic. It is also sent for other changes to a topic's view, such as a move.
     Names,
     /// Who is online or typing.
     Presence,
-    /// The photo of a person or a topic.
+    /// A person's profile photo, or a topic's photo.
     Photos,
-    /// Which members ask for a new key.
+    /// The list of members who ask for a new key after a theft.
     KeyRequests,
 }

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{AuthorView, json};
 
-/// Who is online and who is typing. Public topics tell neither.
+/// Who is online and who is typing. Neither is shared in public topics.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct PresenceView {
@@ -15,12 +15,12 @@ pub struct PresenceView {
     pub own_devices: Vec<PeerId>,
     /// The other people who are typing, without muted ones.
     pub typing: Vec<TypingView>,
-    /// Whether this device sends and shows typing.
+    /// Whether this device sends and shows typing indicators.
     pub shares_typing: bool,
     /// How far the others have read this person's posts. Empty unless this device shares read marks.
     #[serde(default)]
     pub read: Vec<ReadView>,
-    /// Whether this device sends and shows read marks; `None` from a node of an earlier release.
+    /// Whether this device sends and shows read marks; `None` if the node runs an older version.
     #[serde(default)]
     pub shares_reading: Option<bool>,
 }

@@ -1,5 +1,4 @@
-//! Smaller views about whole topics: a link, a topic that was left, the limits that one has reached, and a sync's
-//! result.
+//! Smaller views about whole topics: links, left topics, storage limits, and the result of a sync.
 //!
 //! The main view of a topic, [`TopicView`], is in the parent module.
 
@@ -19,14 +18,15 @@ pub struct LinkPreview {
     pub name: TopicName,
     /// The id of the public topic.
     pub id: TopicId,
-    /// The founder, with the name by which this device knows them.
+    /// The founder whose moderation the link suggests, with the name by which this device knows them.
     pub founder: Option<AuthorView>,
     /// The post to show.
     pub post: Option<EventId>,
 }
 
-/// A topic that a front end keeps using. It prints as its name, and requests name it by its id: the
-/// name may come to mean another topic meanwhile.
+/// A topic's id and name, for a front end that refers to the topic again later.
+///
+/// It prints as the name, but requests use the id, because the name may pass to another topic meanwhile.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NamedTopic {
     /// Id.
@@ -62,13 +62,13 @@ impl fmt::Display for NamedTopic {
     }
 }
 
-/// The limits that a public topic has reached. Own events are stored all the same.
+/// The storage limits that a public topic has reached. The user's own events are stored all the same.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct LimitsView {
     /// Too many events came at once, so the topic accepts none from others for up to about 20 minutes.
     pub is_flooded: bool,
-    /// It takes no more entries and profiles from others.
+    /// Its key-value entries and profiles have filled its quota, so it accepts no more of those from others.
     pub is_full: bool,
     /// The circle topic, which has only the events of approved people, is flooded.
     pub is_circle_flooded: bool,
@@ -93,12 +93,13 @@ pub struct LeftTopicView {
     pub id: TopicId,
     /// Its latest name on this profile.
     pub name: TopicName,
-    /// Whether this device has its owner key.
+    /// Whether this device has its owner key, which founded it and names its admins.
     pub has_owner_key: bool,
     /// Whether it was a direct message.
     #[serde(default)]
     pub is_talk: bool,
-    /// Whether the user has moved to a topic that replaces it, and shows its posts. Absent if not.
+    /// Whether the user has moved to a topic that replaces it. That topic then shows this one's posts too. Absent if
+    /// not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_replaced: bool,
@@ -119,7 +120,7 @@ pub struct LeavePreview {
 }
 
 impl LeavePreview {
-    /// Whether a front end asks before it leaves.
+    /// Whether a front end should ask the user to confirm before leaving.
     pub fn needs_confirmation(&self) -> bool {
         self.is_owner || self.is_last_admin
     }
@@ -135,7 +136,7 @@ pub struct SyncView {
     pub topic_id: TopicId,
     /// Whether a member answered.
     pub met: bool,
-    /// Why no member answered, if the node knows it: this device is out of the topic, or a clock is far off.
+    /// Why no member answered, if the node knows it: this device is no longer a member, or a clock is far off.
     #[serde(
         default,
         skip_serializing_if = "Option::is_none",
@@ -145,7 +146,8 @@ pub struct SyncView {
     pub cause: Option<Cause>,
     /// Whether that member and this device hold the same events now.
     pub complete: bool,
-    /// Own events that are dated in the future, and that no member has. Absent if there are none.
+    /// How many of the user's events are dated in the future by a wrong clock, and have reached no member. Absent if
+    /// there are none.
     #[serde(default, skip_serializing_if = "super::is_zero")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<u64>", optional))]
     pub dated_ahead: u64,
@@ -153,7 +155,8 @@ pub struct SyncView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub limits: Option<LimitsView>,
-    /// The topic's mailbox afterwards; absent if this device uses none. It changes neither `met` nor `complete`.
+    /// The state of the topic's mailbox (its Nostr relays) after the sync; absent if this device uses none. It changes
+    /// neither `met` nor `complete`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub mailbox: Option<super::MailboxView>,

@@ -19,7 +19,7 @@ pub enum Exit {
     Config = 3,
     /// Another process has the profile.
     InUse = 4,
-    /// Port taken, nobody found.
+    /// A network problem, such as a port that is taken or no member that answers.
     Network = 5,
     /// Keyring or vault.
     Vault = 6,
@@ -59,7 +59,7 @@ macro_rules! codes {
                 }
             }
 
-            /// The exit code of a command that fails so.
+            /// The exit code of a command that fails with this code.
             pub fn exit(self) -> Exit {
                 match self {
                     $(Code::$name => Exit::$exit,)*
@@ -80,7 +80,7 @@ codes! {
     Config = "config" => Config,
     /// Another process has the profile.
     InUse = "in_use" => InUse,
-    /// The other side is of another major version, or no kukuri.
+    /// The other end of the control socket has another major version, or is not kukuri.
     Protocol = "protocol" => InUse,
     /// The UDP port is taken.
     PortTaken = "port_taken" => Network,
@@ -100,15 +100,15 @@ codes! {
     VaultSlow = "vault_slow" => Vault,
     /// The keyring cannot be reached.
     VaultUnreachable = "vault_unreachable" => Vault,
-    /// The sealed file is damaged.
+    /// The encrypted file that holds the keys is damaged.
     VaultDamaged = "vault_damaged" => Vault,
-    /// An entry of the keyring is no key.
+    /// An entry of the keyring does not hold a valid key.
     NotAKey = "not_a_key" => Vault,
     /// A passphrase is needed, and there is nobody to ask.
     MissingPassphrase = "missing_passphrase" => Vault,
     /// The passphrase does not open it.
     WrongPassphrase = "wrong_passphrase" => Vault,
-    /// A used profile has lost its keys.
+    /// The profile has been used before, but its keys are gone.
     KeysMissing = "keys_missing" => Vault,
     /// The record of the profile is damaged.
     ProfileDamaged = "profile_damaged" => Vault,
@@ -120,7 +120,7 @@ codes! {
     DiskFull = "disk_full" => Disk,
     /// The database cannot be written.
     ReadOnly = "read_only" => Disk,
-    /// The database is damaged, or none of ours.
+    /// The database is damaged, or is not a database of kukuri.
     Corrupt = "corrupt" => Disk,
     /// The end of a file is missing.
     CutShort = "cut_short" => Disk,
@@ -130,7 +130,7 @@ codes! {
     NotJoined = "not_joined" => NotFound,
     /// There is no such event.
     NoEvent = "no_event" => NotFound,
-    /// The key holds nothing.
+    /// The key of the key-value store has no value.
     NoEntry = "no_entry" => NotFound,
     /// There is no such thing.
     NotFound = "not_found" => NotFound,
@@ -152,9 +152,9 @@ codes! {
     NotYours = "not_yours" => Refused,
     /// An author's name or description is not valid.
     Profile = "profile" => Refused,
-    /// The text is no ticket, or the invite is no longer good.
+    /// The text is not an invite or a code, or it is no longer valid.
     Ticket = "ticket" => Refused,
-    /// Only private topics have members, invites and a log.
+    /// Only private topics have members, invites and a membership log.
     NotPrivate = "not_private" => Refused,
     /// The topic's rules do not allow it.
     Refused = "refused" => Refused,
@@ -162,7 +162,7 @@ codes! {
     LinesRefused = "lines_refused" => Refused,
     /// The action needs the user's confirmation, which was not given.
     NotConfirmed = "not_confirmed" => Refused,
-    /// The store to which keys were to be moved already holds other keys.
+    /// The keyring or file to which keys were to be moved already holds other keys.
     StoreOccupied = "store_occupied" => Refused,
     /// A profile already exists where a backup was to be restored.
     ProfileExists = "profile_exists" => Refused,

@@ -28,7 +28,8 @@ impl Failure {
         NodeProblem::NoNode.into()
     }
 
-    /// The topic is not joined. A secret that was given as its name is not repeated.
+    /// The topic is not joined. If the user pasted an invite or a key in place of the name, the error says so without
+    /// repeating the secret.
     pub fn not_joined(topic: &TopicRef) -> Self {
         if let Some(kind) = SecretKind::in_text(&topic.to_string()) {
             return TopicNameError::Secret(kind).into();
@@ -45,7 +46,7 @@ impl Failure {
         }
     }
 
-    /// Only private topics have members.
+    /// The request needs a private topic, but this one is public.
     pub(crate) fn not_private(topic: &TopicName) -> Self {
         let topic = topic.clone();
         TopicProblem::NotPrivate { topic }.into()
@@ -65,7 +66,7 @@ impl Failure {
         }))
     }
 
-    /// A line that was to be posted has a ticket or a key in it.
+    /// A text that was to be posted contains an invite or a secret key.
     pub fn secret_in_post(kind: SecretKind) -> Self {
         Self::from(PostProblem::SecretInPost).remedy(MemberRemedy::for_secret(kind.into()))
     }
@@ -81,7 +82,7 @@ impl Failure {
         PostProblem::NoPost { topic, post }.into()
     }
 
-    /// The key holds nothing.
+    /// This key of the key-value store has no value.
     pub fn no_entry(key: &EntryKey) -> Self {
         PostProblem::NoEntry { key: key.clone() }.into()
     }

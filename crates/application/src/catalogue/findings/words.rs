@@ -13,7 +13,7 @@ use crate::{
     ports::Reason,
 };
 
-/// Why own posts are not put into a mailbox, as a sentence without its full stop.
+/// Why the user's posts are not put into a mailbox, as a sentence without its full stop.
 pub fn explain_pause(pause: MailboxPause) -> Words {
     let Words { en, ja } = match pause {
         MailboxPause::LostDevice => words!(
@@ -39,7 +39,7 @@ pub fn explain_pause(pause: MailboxPause) -> Words {
     )
 }
 
-/// Words an age in seconds, as in "4 min ago".
+/// Formats an age that is given in seconds, as in "4 min ago".
 fn time_ago(secs: u64) -> Words {
     let minutes = secs / 60;
     let hours = minutes / 60;

@@ -1,4 +1,5 @@
-//! The errors of sending, fetching and showing the files of posts and entries, and of photos, with their remedies.
+//! The errors of sending, fetching and showing the files of posts and entries, and of profile photos, with their
+//! remedies.
 //!
 //! The parent module explains the form of a row.
 

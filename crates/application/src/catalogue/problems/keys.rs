@@ -6,7 +6,7 @@
 use super::{FileRemedy, Remedy};
 use crate::ports::KeyStore;
 
-/// The settings that keep the keys in a sealed file.
+/// The settings that keep the keys in an encrypted file.
 const FILE_SETTINGS: &str = "set KUKURI_KEYRING__STORE=file and \
      KUKURI_KEYRING__PASSPHRASE_FILE=/path/to/file, a file with a passphrase that only you can \
      read (in config.toml: keyring.store and keyring.passphrase_file)";

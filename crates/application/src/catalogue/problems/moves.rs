@@ -5,7 +5,7 @@
 use kukuri_domain::TopicName;
 
 problems! {
-    /// A problem with a move to a topic that was made anew.
+    /// A problem with a move to a topic that was recreated.
     MoveProblem {
         NotMoved { topic: TopicName, new: TopicName } => NotConfirmed,
             "#{topic} was recreated as #{new}, and a thief may read what you write in the old one",

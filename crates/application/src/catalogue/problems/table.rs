@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::catalogue::Words;
 
-/// The name of the variant that has the `kind` of this JSON object.
+/// Converts the `kind` of this JSON object to the name of its variant, such as `no_event` to `NoEvent`.
 pub(super) fn read_variant_name(json: &Value) -> Option<String> {
     let mut name = String::new();
     for word in json["kind"].as_str()?.split('_') {
@@ -19,12 +19,13 @@ pub(super) fn read_variant_name(json: &Value) -> Option<String> {
     Some(name)
 }
 
-/// Reads a field of a row. A missing field counts as `null`, and another form gives `None`.
+/// Reads a field of a row. A missing field counts as `null`, and a value of the wrong type gives `None`.
 pub(super) fn read_field<T: DeserializeOwned>(json: &Value, name: &str) -> Option<T> {
     T::deserialize(&json[name]).ok()
 }
 
-/// Removes the `#` that a row puts before a topic, where that field is a direct message such as `@ken`.
+/// Turns `#@ken` into `@ken` in a text. The rows put `#` before every topic, but the name of a direct message has `@`
+/// instead.
 pub(super) fn without_hash(mut words: Words, fields: &[String]) -> Words {
     for field in fields {
         // A `TopicRef` brings its own `#`.
@@ -118,7 +119,8 @@ macro_rules! problems {
     };
 }
 
-/// Defines the remedies of one area. The words may leave out a field that only a command needs.
+/// Defines the remedies of one area. A text may leave out a field, since some are needed only for the command that the
+/// terminal suggests.
 macro_rules! remedies {
     ($(#[$doc:meta])* $table:ident {
         $($name:ident $({ $($field:ident: $type:ty),* })? => $en:literal, $ja:literal;)*
@@ -140,6 +142,7 @@ macro_rules! remedies {
     };
 }
 
+/// Turns an optional column of a row into an `Option`.
 macro_rules! optional {
     () => {
         None
@@ -202,6 +205,7 @@ macro_rules! areas {
     };
 }
 
+/// Defines `Problem`, the enum over the problems of all areas.
 macro_rules! problem_areas {
     ($($area:ident($table:ident),)*) => {
         areas! {
@@ -240,6 +244,7 @@ macro_rules! problem_areas {
     };
 }
 
+/// Defines `Remedy`, the enum over the remedies of all areas.
 macro_rules! remedy_areas {
     ($($areas:tt)*) => {
         areas! {

@@ -7,7 +7,7 @@ use kukuri_domain::TopicName;
 use super::TopicRemedy;
 
 problems! {
-    /// A problem with a talk or a request.
+    /// A problem with a direct message, or with the request that begins one.
     TalkProblem {
         NoSharedTopic => NotFound,
             "you share no topic with this person, so your request cannot reach them",
@@ -63,7 +63,7 @@ problems! {
 }
 
 remedies! {
-    /// A remedy that concerns talks or devices.
+    /// A remedy that concerns direct messages or devices.
     TalkRemedy {
         BeginTalk => "begin a direct message", "ダイレクトメッセージを始めてください";
         SendTicket =>

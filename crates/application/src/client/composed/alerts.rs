@@ -3,6 +3,13 @@
 //! A watcher collects the events and reports at most once a second, so a flood of posts causes one notification for
 //! each topic and second. It asks the requests `notifications`, `request.list` and `unread` what to report. It also
 //! withdraws a notification whose post has been read or deleted.
+//!
+//! Besides posts, four things cause a notification:
+//!
+//! - an invite to a private topic, or a request for a direct message (both are called *requests* here);
+//! - a *first message*, which travels with such a request until both people have joined the direct message;
+//! - a member who has lost a device, and asks the user to confirm their new key;
+//! - a new role that the user was given in a moderated topic.
 
 use std::{
     collections::{BTreeMap, BTreeSet, VecDeque},
@@ -32,13 +39,15 @@ use crate::{
 /// How long to wait after an event for related ones, such as the one with the name of a post's author.
 const SETTLE: Duration = Duration::from_millis(200);
 
-/// Least time between two reports.
+/// The minimum time between two reports.
 const PACE: Duration = Duration::from_secs(1);
 
-/// Most time between two counts. Some changes have no event: a request ends, or another device declines it.
+/// The maximum time between two counts of what is unread. Some changes cause no event, for example when a request
+/// expires or another device declines it.
 const RECOUNT: Duration = Duration::from_secs(60);
 
-/// How many of a topic's latest reported posts are remembered. If a notification is withdrawn, one of them replaces it.
+/// How many of a topic's latest reported posts are remembered. If a notification is withdrawn, one of them that is
+/// still unread replaces it.
 const REPORTED_MAX: usize = 20;
 
 /// How much of the key is shown for an author without a name: `npub1` and seven more characters.
@@ -66,7 +75,8 @@ impl Client {
     async fn watch_alerts(&self) -> Result<Alerts, Failure> {
         let client = self.in_scope(Scope::Circle);
         let events = client.subscribe_all().await?;
-        // A node of an earlier release does not know this request, and has no moderated topics.
+        // Record what exists already, so that only what comes later causes a notification. A node of an older version
+        // fails the first request, but has no moderated topics either.
         let news = client.community_news().await.unwrap_or_default();
         let requests = notifying_requests(&client).await?;
         let mut known_messages = BTreeMap::new();
@@ -99,15 +109,17 @@ impl Client {
     }
 }
 
+/// Collects a node's events in `pending`, and turns them into alerts when a report is `due`.
 struct Watcher {
     client: Client,
     events: NodeEvents,
     pending: Pending,
     /// The time of the next report.
     due: Instant,
-    /// The time before which the pace allows no report.
+    /// The earliest time for the next report, which is `PACE` after the last one.
     earliest: Instant,
     recount_at: Instant,
+    /// The unread count that was reported last.
     count: Option<u64>,
     /// The requests for a direct message and the invites that were reported, each with the number of its posts.
     known_requests: BTreeMap<EventId, usize>,
@@ -118,31 +130,39 @@ struct Watcher {
     reported: BTreeMap<TopicId, Reported>,
     /// The ids of the items about moderated topics, such as an approval, that existed at the last report.
     known_news: BTreeSet<String>,
+    /// The alerts that the caller has yet to take.
     ready: VecDeque<Alert>,
 }
 
 /// The latest notification of a topic.
 struct Reported {
+    /// The post that the notification shows.
     shown: EventId,
-    /// The posts for which it stands, oldest first.
+    /// The topic's recently reported posts, including `shown`, oldest first.
     posts: Vec<EventId>,
 }
 
 /// What happened since the last report.
 #[derive(Default)]
 struct Pending {
+    /// The posts that have arrived in each topic, and how each arrived.
     posts: BTreeMap<TopicId, BTreeMap<EventId, Arrival>>,
-    /// The topics whose notification may have to be withdrawn, each with whether the user has read in it.
+    /// The topics whose notification may have to be withdrawn, each with whether the user has marked posts there as
+    /// read.
     doubted: BTreeMap<TopicId, bool>,
+    /// Whether the requests or their first messages may have changed.
     has_requests: bool,
     has_key_requests: bool,
+    /// Whether a moderator's decisions have changed, which may give the user a new role.
     has_labels: bool,
     is_count_stale: bool,
 }
 
 impl Pending {
-    /// Returns whether the event needs a report.
+    /// Records what an event may have changed. Returns whether it needs a report.
     fn add(&mut self, event: NodeEvent, reported: &BTreeMap<TopicId, Reported>) -> bool {
+        // If the topic has a notification, check later whether it must be withdrawn: the user may have read its post, a
+        // moderator may have hidden it, or its author may have deleted it.
         if let Some((&topic, latest)) = event.topic_id.and_then(|id| reported.get_key_value(&id)) {
             match event.event {
                 TopicEvent::Read => {
@@ -203,6 +223,8 @@ impl Watcher {
         }
     }
 
+    /// Turns all that is `pending` into alerts, and schedules the next report. A step that fails does not stop the
+    /// others.
     async fn report(&mut self) {
         let mut pending = mem::take(&mut self.pending);
         let mut withdrawals = Vec::new();
@@ -257,7 +279,7 @@ impl Watcher {
         self.due = self.recount_at.max(self.earliest);
     }
 
-    /// Reports the newest post for the user, or else the newest. Returns whether any may change the count.
+    /// Queues one notification for a topic's new posts. Returns whether any of them may change the unread count.
     async fn report_posts(
         &mut self,
         topic_id: TopicId,
@@ -270,7 +292,8 @@ impl Watcher {
         // Leave out posts that a thief may have written with a stolen device. A notification has no room to warn of
         // that.
         views.retain(|view| !view.post.is_doubtful);
-        // A live post is new, whatever its author's clock says.
+        // Leave out old posts: those that were read on another device, or are dated before this device joined. A post
+        // that arrived live is never left out, because its author's clock may be wrong.
         views.retain(|view| {
             !view.is_old || posts.get(&view.post.event.id()) == Some(&Arrival::Live)
         });
@@ -280,7 +303,8 @@ impl Watcher {
         Ok(are_counted)
     }
 
-    /// Withdraws a topic's notification if its post should no longer cause one, or if the user has read it (`is_read`).
+    /// Withdraws a topic's notification if its post should no longer cause one. `is_read` says that the user has marked
+    /// posts of the topic as read since.
     async fn recheck(
         &mut self,
         topic_id: TopicId,
@@ -294,7 +318,7 @@ impl Watcher {
         let topic = TopicRef::IdPrefix(topic_id.to_string());
         let mut views = self.client.notifications(topic, ids).await?;
         // A post that arrived live is reported even if it counts as old. So being old withdraws it only after the user
-        // has read in the topic.
+        // has marked posts of the topic as read.
         views.retain(|view| !view.is_old || (!is_read && view.post.event.id() == post));
         if views.iter().any(|view| view.post.event.id() == post) {
             return Ok(None);
@@ -309,7 +333,11 @@ impl Watcher {
         }))
     }
 
-    /// The notification for these posts of one topic. It is remembered with them and the `earlier` ones.
+    /// Builds one notification for these posts of a topic. It shows the newest post that addresses the user, or else
+    /// the newest of all. In a direct message it always shows the newest.
+    ///
+    /// The posts are added to the `earlier` ones in `reported`, so that one of them can replace a withdrawn
+    /// notification.
     async fn notice_of(
         &mut self,
         views: Vec<NotificationView>,
@@ -348,8 +376,8 @@ impl Watcher {
         })
     }
 
-    /// Reports each new role that the user was given in a moderated topic. An offer to follow a founder causes no
-    /// notification, because anybody can send one.
+    /// Reports each new role that the user was given in a moderated topic. An approval by a founder whom the user does
+    /// not follow causes no notification, because anybody can send one.
     async fn report_roles(&mut self) -> Result<(), Failure> {
         let news = self.client.community_news().await?;
         let ids = news.iter().map(|item| item.id.clone()).collect();
@@ -379,7 +407,8 @@ impl Watcher {
         Ok(())
     }
 
-    /// Reports the first new request for a member key.
+    /// Reports that members ask the user to confirm a new key after a theft. Several new requests give one
+    /// notification.
     async fn report_key_requests(&mut self) -> Result<(), Failure> {
         let mut requests = self.client.key_requests().await?;
         let open = requests.iter().map(|it| (it.topic_id, it.person.pubkey));
@@ -403,8 +432,7 @@ impl Watcher {
         Ok(())
     }
 
-    /// For each direct message that is not open yet, reports the newest message that came with the request, if it is
-    /// new.
+    /// Reports the newest unseen first message in each direct message that the user has already accepted or begun.
     async fn report_first_messages(&mut self) -> Result<(), Failure> {
         for topic in self.client.topics().await? {
             let Some(talk) = &topic.talk else {
@@ -445,12 +473,14 @@ impl Watcher {
         requests.retain(|request| {
             let has_new_message =
                 take_new_message(&mut self.known_messages, &request.lines).is_some();
+            // `None` sorts before any number, so this holds for a request that is new, and for one with more posts than
+            // before.
             has_new_message || known.get(&request.id) < self.known_requests.get(&request.id)
         });
         let Some(request) = requests.first() else {
             return Ok(());
         };
-        // The node of an earlier release has no contacts.
+        // A node of an older version fails this request. Go on without a nickname then.
         let contacts = self.client.contacts().await.unwrap_or_default();
         let contact = contacts
             .into_iter()
@@ -481,7 +511,7 @@ impl Watcher {
     }
 }
 
-/// The newest unseen first message, unless it was reported. It counts as reported from now on.
+/// Returns the newest first message that the user has not seen, unless it was reported before. Records it in `known`.
 fn take_new_message<'a>(
     known: &mut BTreeMap<AuthorId, UnixMs>,
     messages: &'a [FirstLine],
@@ -499,12 +529,14 @@ async fn notifying_requests(client: &Client) -> Result<Vec<RequestView>, Failure
     Ok(requests)
 }
 
+/// The number of posts that wait with each request, by the request's id.
 fn waiting_posts(requests: &[RequestView]) -> BTreeMap<EventId, usize> {
     let posts = |request: &RequestView| request.message.as_ref().map_or(0, |it| it.posts);
     requests.iter().map(|it| (it.id, posts(it))).collect()
 }
 
-/// The mark for an author's name. A node of an earlier release cannot tell, so the fallback shows the key beside it.
+/// Asks whether an author's name needs a warning, as a stranger's does. A node of an older version cannot tell. The
+/// name then counts as a `Namesake`, which shows the author's key beside it.
 async fn mark_of(client: &Client, author: &AuthorView) -> NameMark {
     let marks = client.name_marks(vec![author.clone()]).await;
     let mark = marks.ok().and_then(|marks| marks.first().copied());
@@ -517,7 +549,7 @@ fn shown_name(author: &AuthorView, nickname: Option<String>) -> String {
     name.unwrap_or_else(|| author.pubkey.npub().chars().take(KEY_CHARS).collect())
 }
 
-/// Logs a failure that needs no action: the topic was left meanwhile, or the node is of an earlier release.
+/// Logs a failure that needs no action: the topic was left meanwhile, or the node runs an older version.
 fn log(failure: &Failure) {
     tracing::debug!(why = %failure.in_one_line(), "failed to prepare a notification");
 }

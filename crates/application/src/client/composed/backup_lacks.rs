@@ -11,10 +11,10 @@ use crate::{
     views::{BackupLacks, Standing},
 };
 
-/// Posts that are read at once.
+/// The number of posts that one request reads.
 const PAGE: u32 = 100;
 
-/// The count ends here: a larger number would give no other advice.
+/// Counting stops at this number. A larger one would not change the advice to make a new backup.
 const POSTS_MAX: usize = 5_000;
 
 /// Compares the profile with the time of a backup.

@@ -11,11 +11,14 @@ use crate::{
 };
 
 impl Client {
-    /// Deletes every key that begins with `prefix` and has a value here, except kukuri's own. Returns their
-    /// number and the last deletion. A prefix has the type of a key, so that it is never empty.
+    /// Deletes every key that begins with `prefix` and has a value here, except those in which kukuri keeps its own
+    /// data.
+    ///
+    /// Returns the number of keys and the last deletion. `prefix` is an `EntryKey`, which cannot be empty, so that a
+    /// caller cannot delete everything by accident.
     ///
     /// # Errors
-    /// Those of [`write_entries`](Self::write_entries); some keys may be deleted then.
+    /// Those of [`write_entries`](Self::write_entries); some keys may already have been deleted by then.
     pub async fn delete_entries(
         &self,
         topic: impl Into<TopicRef>,
@@ -44,7 +47,8 @@ impl Client {
         }
     }
 
-    /// One write to a key, whether it is current or was replaced. `None` unless it is among the latest 1,000.
+    /// Returns the write to a key that has the id `revision`, whether it is current or was replaced. `None` unless it
+    /// is among the latest 1,000.
     ///
     /// # Errors
     /// Those of [`entry_history`](Self::entry_history).

@@ -19,7 +19,8 @@ use crate::{
     views::{EntryView, Outcome, TopicEvent},
 };
 
-/// Longest sleep while waiting for a value to expire. The machine may sleep meanwhile, or its clock be set.
+/// The longest sleep while waiting for a value to expire. The wall time can jump meanwhile, because the machine is
+/// suspended or its clock is set.
 const SLEEP_MAX: Duration = Duration::from_secs(60);
 
 /// How soon to check again a value that has expired by this process's clock, but not yet by the node's.
@@ -30,13 +31,13 @@ const LOOK_AGAIN_MS: u64 = 100;
 pub enum Watched {
     /// A key was written, was deleted or has expired. Save the position once that is handled.
     Change(Box<EntryView>, Box<EntryPosition>),
-    /// All changes from before the start were returned.
+    /// All changes from before the start have now been returned. What follows is live.
     CaughtUp,
     /// Something else has happened in the topic.
     Event(Box<TopicEvent>),
 }
 
-/// The changes that an [`EntryWatch`] does not know yet.
+/// A stream of the changes that an [`EntryWatch`] has not recorded yet.
 pub struct EntryChanges<'a> {
     client: &'a Client,
     topic: TopicRef,
@@ -48,14 +49,19 @@ pub struct EntryChanges<'a> {
     skips_replaced: bool,
 }
 
-/// Work that comes before the next event.
+/// Queued work, which is done before the topic's next event is read.
 enum Step {
-    /// Read the page behind this key.
+    /// Read the page of entries after this key, or with `None` the first page.
     List(Option<EntryKey>),
+    /// Compare all watched keys with the store.
     CatchUp,
+    /// Return `Watched::CaughtUp`.
     CaughtUp,
+    /// Return this write, unless the watch has handled it.
     Write(Box<EntryView>),
+    /// Report this key as deleted, because the store no longer has any write to it.
     Missing(EntryKey),
+    /// Read this key again, because its value should have expired.
     CheckExpiry(EntryKey),
 }
 
@@ -97,23 +103,24 @@ impl Client {
 }
 
 impl EntryChanges<'_> {
-    /// Begins with the present values in the order of their keys, which needs memory for one page only.
+    /// Makes the stream begin with the present values in the order of their keys. Unlike the order of arrival, that
+    /// needs only one page in memory at a time.
     pub fn list_present_first(&mut self) {
         self.steps.push_front(Step::List(None));
     }
 
-    /// Skips values that were replaced before their turn, for a caller that takes its time with each.
+    /// Skips values that were replaced before their turn, for a caller that is slow to handle each change.
     pub fn skip_replaced(&mut self) {
         self.skips_replaced = true;
     }
 
-    /// The watch, without the change that was returned last.
+    /// The watch. The change that was returned last is not recorded in it until the next call of `next_item`.
     pub fn watch(&self) -> &EntryWatch {
         self.watch
     }
 
-    /// The next item; `None` once the topic was left or the node is gone. The call records the last change as
-    /// handled. After an error or a cancelled call, go on with [`Client::watch_entries`].
+    /// The next item; `None` once the topic was left or the node is gone. The call records the previous change as
+    /// handled. After an error or a cancelled call, drop this stream and get a new one from [`Client::watch_entries`].
     ///
     /// # Errors
     /// Those of [`Client::entries`].
@@ -128,6 +135,8 @@ impl EntryChanges<'_> {
                         return Ok(Some(item));
                     }
                 }
+                // A value expires without an event. So wait for the next event or the next expiry, whichever comes
+                // first.
                 let due = self.watch.next_end();
                 let ms = due.map_or(0, |at| at.0.saturating_sub(self.client.now().0));
                 let event = tokio::select! {
@@ -213,6 +222,7 @@ impl EntryChanges<'_> {
         Ok(())
     }
 
+    /// Reads a key whose value should have expired. If the node still has it as live, checks again shortly.
     async fn check_expiry(&mut self, key: EntryKey) -> Result<(), Failure> {
         match self.client.entry(&self.topic, key.clone()).await? {
             Some(entry) => {

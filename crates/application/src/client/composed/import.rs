@@ -21,10 +21,10 @@ use crate::{
     views::EntryView,
 };
 
-/// Most bytes of one request, in JSON: half of what the control socket takes in a line.
+/// The maximum size of one request's writes, as JSON. It is half of the longest line that the control socket accepts.
 const BATCH_BYTES_MAX: usize = 512 * 1024;
 
-/// Checked keys and values on their way into a topic.
+/// An import in progress: the checked keys and values that are still to be written, and the counts so far.
 #[derive(Debug, Default)]
 pub struct Import {
     /// The lines that are still to be written.
@@ -46,7 +46,7 @@ impl Client {
     /// [`Import`] one by one instead.
     ///
     /// # Errors
-    /// Those of the steps; `import` says how far it came.
+    /// Those of the methods of [`Import`]. The counts in `import` then say how far it got.
     pub async fn import_entries(
         &self,
         topic: impl Into<TopicRef>,
@@ -63,8 +63,8 @@ impl Client {
 }
 
 impl Import {
-    /// Reads JSON lines, an array of them, a plain object, or an export of Consul or etcd. `name` stands for the
-    /// input in a failure.
+    /// Reads JSON lines, an array of them, a plain object, or an export of Consul or etcd. `name` is what an error
+    /// message calls the input.
     ///
     /// # Errors
     /// [`Code::Usage`], with the wrong lines in `language` as its details.
@@ -80,7 +80,8 @@ impl Import {
         self.lines.keys()
     }
 
-    /// Drops the lines that change nothing. `on_key` gets each key of the topic that is read for this.
+    /// Drops the lines that change nothing. To find them it reads the topic's entries, and calls `on_key` with each key
+    /// that it reads.
     ///
     /// # Errors
     /// Those of [`Client::entries`].
@@ -134,13 +135,15 @@ impl Import {
     /// Writes the next batch of values, or the next file.
     ///
     /// # Errors
-    /// Those of [`Client::write_entries`] and [`Client::write_file_entry`]; the lines then stay.
+    /// Those of [`Client::write_entries`] and [`Client::write_file_entry`]; the lines are then kept, so the call can be
+    /// repeated.
     pub fn write_next<'a>(
         &'a mut self,
         client: &'a Client,
         topic: &'a TopicRef,
     ) -> Pending<'a, ()> {
         Box::pin(async move {
+            // `taken` counts the lines that this call uses up. Those of them that were not written had expired.
             let (taken, mut written) = if self.is_at_file() {
                 (1, Vec::from_iter(self.write_file(client, topic).await?))
             } else {
@@ -161,7 +164,7 @@ impl Import {
         })
     }
 
-    /// Writes the file of the next line, unless its time is over.
+    /// Writes the file of the next line, unless its value has expired.
     async fn write_file(
         &self,
         client: &Client,
@@ -197,6 +200,7 @@ impl Import {
     }
 }
 
+/// The error for a line whose value is a file that the caller cannot supply.
 fn only_named(key: &EntryKey) -> Failure {
     let key = key.as_str().escape_debug();
     let message = words!(

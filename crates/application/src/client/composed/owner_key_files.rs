@@ -35,7 +35,7 @@ pub trait OwnerKeyFile: Send + Sync {
     fn record_move(&self, topic: TopicId, at: UnixMs);
 }
 
-/// What only the owner key can do.
+/// An action that needs the owner key.
 #[derive(Debug, Clone, Copy, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
@@ -50,7 +50,7 @@ impl Client {
     /// Writes the owner key of a topic into a new file and reads it back, or into a pipe.
     ///
     /// # Errors
-    /// If this device does not have the key, or the file does not keep it.
+    /// If this device does not have the key, or it cannot be written to the file and read back.
     pub async fn copy_owner_key(
         &self,
         topic: &TopicRef,
@@ -81,7 +81,8 @@ impl Client {
         Ok(())
     }
 
-    /// Borrows the owner key from its file for one act. A device that had the key before keeps it.
+    /// Borrows the owner key from its file for one action on `person`, and then deletes it from this device. A device
+    /// that had the key before keeps it.
     ///
     /// # Errors
     /// If the file does not hold the key of this topic, or the topic refuses the act.

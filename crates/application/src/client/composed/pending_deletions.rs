@@ -13,7 +13,7 @@ use kukuri_domain::{EventId, TopicRef};
 
 use crate::{Failure, client::Client, views::TopicEvent};
 
-/// Longest that the program waits at its end for members to confirm the deletions.
+/// How long the program waits at most, before it exits, for members to confirm the deletions.
 const CONFIRMATION_MAX: Duration = Duration::from_secs(3);
 
 /// The posts to delete when the program ends.

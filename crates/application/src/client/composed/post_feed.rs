@@ -14,7 +14,7 @@ use crate::{
     views::{Arrival, PostView, TopicEvent},
 };
 
-/// Posts that are read at once by default.
+/// The number of posts that one request reads by default.
 const PAGE_POSTS: u32 = 100;
 
 /// An item of a [`PostFeed`].
@@ -34,14 +34,16 @@ pub struct PostFeed<'a> {
     client: &'a Client,
     topic: TopicRef,
     events: TopicEvents,
-    /// `None` with a node of an earlier release, which has no cursors. The feed then passes on its events.
+    /// `None` if the node runs an older version, which has no cursors. The feed then passes on the node's `Post`
+    /// events.
     cursor: Option<Cursor>,
     page_posts: u32,
     ready: VecDeque<Followed>,
+    /// Whether the store may have posts after the cursor.
     is_behind: bool,
     /// The post whose event has woken the feed.
     announced: Option<(EventId, Arrival)>,
-    /// An event that is held back until the posts that it stands for have been returned.
+    /// An event such as `Fetched`, which is held back until the posts that it reports have been returned.
     deferred: Option<TopicEvent>,
 }
 
@@ -59,6 +61,7 @@ impl Client {
         let events = self.subscribe(&topic).await?;
         if cursor.is_none() {
             match self.arrivals(&topic, None, 1).await {
+                // The node runs an older version, which does not know this request.
                 Err(failure) if failure.code == Code::Request => {}
                 now => cursor = Some(now?.cursor),
             }
@@ -79,7 +82,8 @@ impl Client {
 }
 
 impl PostFeed<'_> {
-    /// Reads each post only at its turn, for a caller that takes its time with each.
+    /// Reads each post only when the caller asks for it, so that a slow caller still gets each post in its present
+    /// state.
     pub fn read_one_by_one(&mut self) {
         self.page_posts = 1;
     }
@@ -147,6 +151,7 @@ impl PostFeed<'_> {
         for ArrivedPost { post, cursor } in page.posts {
             let announced = self.announced.filter(|(id, _)| *id == post.event.id());
             self.is_behind &= announced.is_none();
+            // Without the post's event, infer how it arrived. Only a post that was written here has a `delivery`.
             let arrival = match announced {
                 Some((_, arrival)) => arrival,
                 None if post.delivery.is_some() => Arrival::Local,

@@ -1,7 +1,7 @@
 //! Waits until another device confirms that it has a post or a key-value write, and its files.
 //!
 //! A script uses this before it exits, to know that its write is not only on this device. Only a receipt from a device
-//! counts. It is not enough that the event is in a mailbox, or was sent to a peer.
+//! counts. It is not enough that the event is stored at a Nostr relay (a mailbox), or was sent to a peer.
 
 use std::time::Duration;
 
@@ -15,7 +15,7 @@ use crate::{
     views::{EntryView, FileView, PostView, TopicEvent},
 };
 
-/// The own event whose receipt is awaited.
+/// The user's event whose receipt is awaited.
 #[derive(Debug, Clone)]
 pub enum Sent {
     /// A post.
@@ -32,7 +32,9 @@ impl Sent {
     }
 }
 
-/// The receipts of a topic. Wait for each write before the next: a wait drops the receipts of other events.
+/// A subscription to the receipts of a topic.
+///
+/// Wait for each write before making the next one, because a wait discards the receipts of all other events.
 pub struct Receipts<'a> {
     client: &'a Client,
     topic: TopicRef,
@@ -61,7 +63,7 @@ impl Receipts<'_> {
     /// Waits until another device has a post and its files.
     ///
     /// # Errors
-    /// That of [`check`](Self::check), once the time is over.
+    /// That of [`check`](Self::check), if `within` passes first.
     pub async fn require_post(&mut self, post: &PostView, within: Duration) -> Result<(), Failure> {
         self.require(
             Sent::Post(post.event.id()),
@@ -75,7 +77,7 @@ impl Receipts<'_> {
     /// Waits until another device has a write and its file.
     ///
     /// # Errors
-    /// That of [`check`](Self::check), once the time is over.
+    /// That of [`check`](Self::check), if `within` passes first.
     pub async fn require_entry(
         &mut self,
         entry: &EntryView,
@@ -104,8 +106,8 @@ impl Receipts<'_> {
 
     /// Waits until another device has the event, or the topic has stopped, and keeps `state` up to date.
     ///
-    /// If a member shows that this machine's clock is ahead, the node repeats a key-value write under a new id. That
-    /// one is then awaited, and `on_rewrite` gets its id.
+    /// If the node learns from a member that this machine's clock is ahead, it repeats a key-value write under a new
+    /// id. That one is then awaited, and `on_rewrite` gets its id.
     pub async fn wait_for_holder(
         &mut self,
         sent: Sent,

@@ -1,8 +1,9 @@
-//! The side of a pairing that already has the user's account.
+//! Pairing adds a new device to the user's account. This is the side of the device that already has the account.
 //!
 //! 1. `start` opens an endpoint and makes a ticket, which the user carries to the new device, the *guest*.
 //! 2. `run` waits for a guest that proves the ticket, and adds it to the private topics.
-//! 3. The guest gets the account's key, and confirms. Only then does a full device get the member keys.
+//! 3. The guest gets the account's key, and confirms. Only then does a *full* device also get the member keys, with
+//!    which it can invite people and add further devices. A *limited* device never gets them.
 //!
 //! If a new guest breaks off before it has confirmed, it is removed again.
 
@@ -31,7 +32,8 @@ use crate::{
 /// How long a ticket is valid.
 const VALID_FOR: Duration = Duration::from_secs(10 * 60);
 
-/// How a failed guest is removed. It was given no member key and no owner key, so nothing has to be replaced.
+/// What `remove_device` is told about a guest whose pairing failed. The guest got no keys that control a private topic,
+/// so it counts as wiped, and no key has to be replaced.
 const FAILED_GUEST: Loss = Loss {
     is_wiped: true,
     had_owner_keys: false,
@@ -48,8 +50,8 @@ pub struct Provider {
 }
 
 impl Provider {
-    /// Opens the vault and an endpoint, and makes a ticket for a device of this kind. `client` belongs to
-    /// the profile's node.
+    /// Reads the account's key from the vault, opens an endpoint, and makes a ticket for a device of this kind.
+    /// `client` belongs to the profile's node.
     ///
     /// # Errors
     /// [`Failure`]; [`Code::Refused`](crate::Code::Refused) on a limited device.
@@ -89,7 +91,7 @@ impl Provider {
         })
     }
 
-    /// The ticket. The first device that uses it becomes this person.
+    /// The ticket. It is a secret: the first device that uses it gets the user's account.
     pub fn ticket(&self) -> &str {
         &self.text
     }
@@ -102,8 +104,8 @@ impl Provider {
     /// Waits for a device with the ticket, and adds it. Cancelling `progress` ends only the wait.
     ///
     /// # Errors
-    /// [`Failure`]; a device that was new is then in no private topic, unless it only failed to become
-    /// a full one. [`Code::Network`](crate::Code::Network) when the ticket expires.
+    /// [`Failure`]; a new device is then in no private topic, unless only the last step failed, which makes it a full
+    /// device. [`Code::Network`](crate::Code::Network) when the ticket expires.
     pub async fn run(self, progress: &Progress) -> Result<PeerId, Failure> {
         let accepting = async {
             let accepted = timeout(VALID_FOR, self.listener.accept(&self.ticket)).await;
@@ -137,14 +139,15 @@ impl Provider {
             let cause = failure.in_one_line();
             match self.kind {
                 DeviceKind::Full => return Err(PairingProblem::NotMadeFull { cause }.into()),
-                // A node of an earlier release lacks the request, and its guests are limited anyway.
+                // Only log this. A node of an older version lacks the request, and the guest is a limited device
+                // without it too.
                 DeviceKind::Limited => tracing::warn!(%cause, "failed to record the pairing"),
             }
         }
         Ok(peer)
     }
 
-    /// Whether a private topic admits this endpoint or this device key as the person's.
+    /// Whether a private topic lists this endpoint or this device key among the user's devices.
     async fn has_device(&self, peer: PeerId, device: DeviceId) -> Result<bool, Failure> {
         let own = self.client.own_devices().await?.devices;
         Ok(own
@@ -152,6 +155,7 @@ impl Provider {
             .any(|one| one.peer_id == peer || one.device == device))
     }
 
+    /// Adds the guest to the private topics. Then sends it the account's key and the signed statements that admit it.
     async fn admit(&self, guest: Box<dyn PairingGuest>) -> Result<(), Failure> {
         let peer = guest.peer();
         let device = guest.device();

@@ -1,8 +1,8 @@
 //! Syncs between a person's devices which founder, and so whose moderation, they follow in each public topic.
 //!
-//! The choice itself is stored in the `TopicBook`, and can be changed while no node runs. A local entry keeps the value
-//! of the last sync. Comparing with it tells a change that was made here from one made on another device, so that
-//! neither is undone.
+//! The choice is stored in the `TopicBook`, and can be changed while no node runs. A copy goes into a *shared entry* of
+//! the private topic through which the devices sync. When the two differ, either side may have changed. So a local
+//! entry keeps the value of the last sync, and comparing with it shows which side did. If both did, this device wins.
 
 use std::collections::BTreeSet;
 
@@ -21,15 +21,15 @@ const PREFIX: &str = "founder/";
 
 /// The shared entry's value at the last sync.
 ///
-/// A damaged record may be dropped. The founder who is followed here then counts as a new choice, which the user can
-/// change again.
+/// A damaged record may be dropped. The founder whom this device follows then counts as a new choice and is published,
+/// and the user can change it again.
 const LAST_SYNCED: RecordKey<String> = text_key(PREFIX).expendable();
 
-/// The value if the user follows no founder. Otherwise the value is the founder's key.
+/// The value of the entry if the user follows no founder. Otherwise the value is the founder's public key.
 const NONE: &str = "none";
 
 impl Writer {
-    /// Follows this founder, or none, on this device. The next sync tells the others.
+    /// Follows this founder on this device, or with `None` nobody. The next sync tells the other devices.
     pub(crate) async fn set_founder(
         &self,
         topic: &JoinedTopic,
@@ -48,7 +48,7 @@ impl Writer {
         let ids = theirs.keys().filter_map(|id| id.parse::<TopicId>().ok());
         let ids: BTreeSet<TopicId> = ids.chain(ours.keys().copied()).collect();
         for id in ids {
-            // The choice waits until this device has joined the topic.
+            // Skip a topic that this device has not joined. Its choice is applied by a sync after the join.
             let joined = self.ports.book.joined_topic(id).await?;
             let Some(topic) = joined.filter(|it| it.visibility == Visibility::Public) else {
                 continue;
@@ -59,15 +59,18 @@ impl Writer {
             let mut own = chosen.map_or(NONE.to_owned(), |founder| founder.to_string());
             let is_unchanged = last.as_deref().unwrap_or(NONE) == own;
             match theirs.get(&id.to_string()) {
+                // The devices agree.
                 Some(text) if *text == own => {}
+                // Only another device has changed the choice, so adopt it.
                 Some(text) if is_unchanged => {
                     let founder = text.parse::<AuthorId>().ok();
-                    // A later version may have written another form.
+                    // Ignore a value that does not parse. A newer version may have written it in another format.
                     if founder.is_some() || text == NONE {
                         self.follow(&topic, founder).await?;
                         own.clone_from(text);
                     }
                 }
+                // This device has changed the choice, or none was shared yet, so publish ours.
                 _ => {
                     let writes = vec![write(&key, Some(own.clone()))?];
                     shared.write_entries(writes).await?;

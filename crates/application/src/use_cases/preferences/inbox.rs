@@ -1,7 +1,9 @@
 //! Records which items of the inbox, such as replies and reactions, the user has read, on any of their devices.
 //!
-//! Each device has its own marks, and shares a list of the newest read items with the person's other devices. Two such
-//! lists merge into the same list in either order, so devices that read at the same time still agree.
+//! Each device keeps its own `Marks`. They use the times at which items arrived there, which mean nothing on another
+//! device. So the devices also share a `ReadList` with the ids of the newest read items, in the private topic through
+//! which they sync. Two such lists merge into the same list in either order, so devices that mark items at the same
+//! time still agree.
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
@@ -20,22 +22,22 @@ use crate::{
     views::{Changed, CommunityNews, InboxItemView},
 };
 
-/// Most items that a device remembers as read one by one, and that one request marks.
+/// The maximum number of item ids that a device remembers as read, and that one request may mark.
 pub const INBOX_MARKS_MAX: usize = 500;
 
 /// Greatest length of an item's id, in bytes.
 const ID_BYTES_MAX: usize = 32;
 
-/// The prefix of the id of an item that is not a post, such as news of a community.
+/// The prefix of the id of an item that is not a post, such as the news that a moderator has approved the user.
 pub(crate) const NEWS_ID_PREFIX: &str = "n+";
 
-/// The shared entry with the [`ReadList`].
+/// The key of the shared entry that holds the [`ReadList`].
 pub(super) const SHARED: &str = "inbox";
 
 /// This device's marks. A damaged record may be dropped, because some items then only show as new again.
 const OWN: RecordKey<Marks> = record_key("inbox-marks").expendable();
 
-/// The newest read items by id, each with its time. If it is full, all older items count as read.
+/// The ids of the newest read items, each with the item's time. Once the list is full, all older items count as read.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 struct ReadList(BTreeMap<String, UnixMs>);
 
@@ -43,18 +45,18 @@ struct ReadList(BTreeMap<String, UnixMs>);
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
 struct Marks {
-    /// Everything that arrived up to this time.
+    /// Every item that arrived up to this time counts as read.
     until: UnixMs,
-    /// The ids of later items, in the order of reading.
+    /// The ids of the items that were marked one by one, in the order in which they were read.
     read: Vec<String>,
-    /// What this device adds to the shared list.
+    /// The newest of the items that were read here. This device adds them to the shared list.
     newest: ReadList,
 }
 
 impl ReadList {
     const LEN_MAX: usize = 100;
 
-    /// Parses the shared list, and skips the items that a later version wrote in another form.
+    /// Parses the shared list, and skips the items that a newer version wrote in another format.
     fn parse(text: &str) -> Self {
         let items: BTreeMap<String, Value> = serde_json::from_str(text).unwrap_or_default();
         let items = items.into_iter();
@@ -62,7 +64,7 @@ impl ReadList {
         Self(items.collect())
     }
 
-    /// The newest items of both.
+    /// Merges this list with `other`, and keeps the newest `LEN_MAX` items.
     fn merged(&self, other: impl IntoIterator<Item = (String, UnixMs)>) -> Self {
         let all: BTreeMap<String, UnixMs> = self.0.clone().into_iter().chain(other).collect();
         let mut all = Vec::from_iter(all);
@@ -79,14 +81,18 @@ impl ReadList {
             .unwrap_or_default()
     }
 
+    /// Whether the item with this id and time counts as read.
     fn covers(&self, id: &str, at: UnixMs) -> bool {
         at < self.watermark() || self.0.contains_key(id)
     }
 }
 
 impl Marks {
+    /// Whether an item has been read on this device.
     fn covers(&self, item: &InboxItemView, now: UnixMs) -> bool {
-        // A post that arrives late is new, however long ago it was written.
+        // Go by the time of arrival, so that a post that arrives late is new however long ago it was written. Two cases
+        // use the item's own time instead: a reaction, whose `post` is the one that was reacted to, and a post whose
+        // time of arrival lies in the future because the system clock was wrong.
         let arrived_at = match item.reason {
             InboxReason::Reaction => item.at,
             _ if item.post.received_at.is_ahead_of(now) => item.at,
@@ -97,9 +103,9 @@ impl Marks {
             || self.newest.0.contains_key(&item.id)
     }
 
-    /// Replaces `until`, which a wrong clock has put in the future, by the list of the newest read items.
+    /// Repairs the marks after a wrong system clock has put `until` in the future, where it would hide new items.
     ///
-    /// That list says the same without relying on this device's clock.
+    /// They are rebuilt from the list of the newest read items, which does not rely on this device's clock.
     fn fall_back_on_newest(&mut self) {
         self.until = self.newest.watermark();
         self.read.retain(|id| !self.newest.0.contains_key(id));
@@ -118,7 +124,8 @@ impl Reader<'_> {
         Ok(())
     }
 
-    /// Sets `is_new` of the news of communities. They count as read only by their ids, never by their time.
+    /// Like `flag_new`, for the items about moderated topics. These count as read only by their ids, never by their
+    /// time.
     pub(crate) async fn flag_new_news(&self, items: &mut [CommunityNews]) -> Result<(), Failure> {
         let marks = self.marks().await?;
         let shared = self.read_list().await?;
@@ -146,7 +153,9 @@ impl Writer {
     /// How many of the newest items [`mark_inbox_read`](Self::mark_inbox_read) needs.
     pub(crate) const INBOX_ITEMS: u32 = ReadList::LEN_MAX as u32;
 
-    /// Marks these items as read, and all that arrived up to `until`.
+    /// Marks the items with these `ids` as read, and also all items that arrived up to `until`.
+    ///
+    /// `newest` are the newest items of the inbox. Those among them that now count as read go into the shared list.
     pub(crate) async fn mark_inbox_read(
         &self,
         shared: Option<&TopicHandle>,
@@ -164,7 +173,7 @@ impl Writer {
         let _one_at_a_time = self.writing.lock().await;
         let reader = self.reader().await?;
         let mut marks = reader.marks().await?;
-        // A time in the future would hide what has not arrived yet.
+        // Limit `until` to the present. A time in the future would mark items as read before they have arrived.
         let now = self.ports.clock.now().unix;
         marks.until = marks.until.max(until.unwrap_or_default().min(now));
         let news = ids.iter().filter(|id| id.starts_with(NEWS_ID_PREFIX));
@@ -186,7 +195,9 @@ impl Writer {
         }
     }
 
-    /// Adds this device's read items to the shared list, also again if another device's write has replaced them.
+    /// Adds this device's read items to the shared list, if any are missing there.
+    ///
+    /// They can go missing again later, because the list is one entry, and another device's concurrent write may win.
     pub(super) async fn share_inbox(
         &self,
         reader: &Reader<'_>,

@@ -1,8 +1,8 @@
 //! Stores the user's decisions after a theft, so that all their devices act on them.
 //!
-//! When a thief has a private topic's owner key, the owner founds a new topic in its place. Each member then *moves*
-//! there, or *dismisses* the warning and stays. `recovery` carries both out, and dismisses its other warnings the same
-//! way.
+//! The *owner key* that founded a private topic cannot be revoked. So when a thief has it, the owner founds a new topic
+//! in place of the old one, which then shows a warning. Each member either *moves* to the new topic, or *dismisses* the
+//! warning and stays. `recovery` carries both out, and dismisses its other warnings the same way.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,6 +22,7 @@ pub(super) const STAY: &str = "stay/";
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Move {
     pub(crate) old: TopicId,
+    /// The names before the move, which renames both topics. Undoing the move restores them.
     pub(crate) before: TopicNames,
     pub(crate) after: TopicNames,
     pub(crate) is_undone: bool,
@@ -34,7 +35,7 @@ pub(crate) struct TopicNames {
     pub(crate) new: TopicName,
 }
 
-/// The moves of a person, also the undone ones, by the id of the new topic.
+/// The user's moves, including the undone ones, by the id of the new topic.
 #[derive(Debug, Default)]
 pub(crate) struct MoveList(pub(crate) BTreeMap<TopicId, Move>);
 
@@ -66,7 +67,7 @@ impl MoveList {
 impl Reader<'_> {
     pub(crate) async fn moves(&self) -> Result<MoveList, Failure> {
         let entries = self.current(MOVE).await?.into_iter();
-        // A later version may have written another form.
+        // Skip an entry that does not parse. A device with a newer version may have written it in another format.
         let parse = |(new, text): (String, String)| {
             Some((new.parse().ok()?, serde_json::from_str(&text).ok()?))
         };

@@ -56,7 +56,7 @@ impl<'a> Nickname<'a> {
     }
 }
 
-/// All names of a profile.
+/// All nicknames and spellings that the user has set.
 pub(crate) struct Names(BTreeMap<String, String>);
 
 impl Names {
@@ -74,14 +74,14 @@ impl Names {
 impl Reader<'_> {
     pub(crate) async fn names(&self) -> Result<Names, Failure> {
         let mut names = self.current(PREFIX).await?;
-        // Skip invalid names, since any program with access to the devices' topic may have written the entry.
+        // Skip invalid names, since a script or another device may have written the entry without this check.
         names.retain(|_, text| matches!(Nickname::new(Some(text)), Ok(Some(_))));
         Ok(Names(names))
     }
 }
 
 impl Writer {
-    /// Sets a name on all devices, or removes it.
+    /// Sets a name on all of the user's devices. `None` removes it.
     pub(crate) async fn set_name(
         &self,
         shared: Option<&TopicHandle>,

@@ -1,4 +1,6 @@
-//! The requests for drafts, the preferences of topics, and names.
+//! The requests that read and change the user's preferences, such as drafts, muted topics and nicknames.
+//!
+//! Most changes go to the *devices' topic*, the hidden private topic through which the user's devices sync.
 
 use kukuri_domain::{AuthorId, EventId, TopicName, TopicRef};
 
@@ -105,6 +107,9 @@ impl Running {
     }
 
     /// Records how the user spelled the `name` of a topic that they have just founded or joined.
+    ///
+    /// Names are normalised, so the `typed` form is kept as the title. For a public topic it is the user's own
+    /// preference. For a private topic it is an entry of that topic, which all members see.
     pub(crate) async fn keep_spelling(
         &self,
         topic: &TopicHandle,
@@ -125,7 +130,7 @@ impl Running {
             }
             Ok::<(), Failure>(())
         };
-        // The topic is there, and works without its spelling.
+        // Only log a failure. The topic has been founded or joined by now, and works without its spelling.
         if let Err(failure) = Box::pin(kept).await {
             tracing::warn!(why = %failure.in_one_line(), "failed to keep the spelling of a topic");
         }

@@ -21,10 +21,11 @@ pub(super) const MUTED: &str = "muted-topic/";
 
 /// The prefix of the local entry with a topic's notification level; the topic's id follows.
 ///
-/// An entry that does not parse, such as a level of a later version, is dropped, and the topic has its default level.
+/// An entry that does not parse, such as a level that only a newer version knows, is dropped, and the topic has its
+/// default level.
 const NOTIFY: RecordKey<NotifyLevel> = record_key("notify/").expendable();
 
-/// What the person has chosen for their topics.
+/// The muted topics and the notification levels that the user has chosen, by topic id.
 pub(crate) struct Choices {
     muted: BTreeMap<String, String>,
     levels: BTreeMap<String, NotifyLevel>,
@@ -42,7 +43,7 @@ impl Choices {
         chosen.unwrap_or(NotifyLevel::default_for(visibility))
     }
 
-    /// Which posts of a topic notify: none while it is muted.
+    /// Which posts of a topic cause a notification now. None do while the topic is muted.
     pub(crate) fn notifying(&self, topic: &JoinedTopic) -> NotifyLevel {
         if self.is_muted(topic.id) {
             NotifyLevel::None

@@ -1,7 +1,7 @@
 //! Looks up moderated public topics, *communities*, together with their roles.
 //!
-//! A topic is a community for this user once they follow a founder in it. The requests for moderation use this to
-//! resolve their topic, and to refuse one that is private or has no founder.
+//! A topic is a community for this user once they have chosen a *founder* in it, whose moderation they follow. The
+//! requests for moderation use this to resolve their topic, and to refuse one that is private or has no founder.
 
 use std::sync::Arc;
 
@@ -24,6 +24,7 @@ pub(crate) struct Community {
 }
 
 impl Community {
+    /// Returns `None` if the user follows no founder in this topic.
     pub(crate) fn of(topic: JoinedTopic, source: Source) -> Option<Self> {
         let circle = source.circle?;
         Some(Self { topic, circle })
@@ -40,8 +41,10 @@ impl Community {
 
     /// The stored topics in which to look for the posts of people who are not approved.
     ///
-    /// They are normally in the plain topic. But when a person loses their approval, their posts are moved from the
-    /// circle topic to a third one, *aside*, and a flood may have pushed the copies out of the plain topic.
+    /// They are normally in the *plain topic*, which has everybody's posts. The *circle topic* has copies of the
+    /// approved people's. When a person loses their approval, their copies are moved from there to a third stored
+    /// topic, *aside*. Those may be the only ones left, if a flood of spam has pushed the originals out of the plain
+    /// topic.
     pub(crate) fn topics_of_newcomers(&self) -> [TopicId; 2] {
         [self.topic.id, self.circle.id().aside()]
     }
@@ -75,6 +78,7 @@ impl Stored {
     }
 }
 
+/// Returns the topic if it is public. Fails for a private one, which cannot be moderated.
 pub(crate) fn public(topic: JoinedTopic) -> Result<JoinedTopic, Failure> {
     match topic.visibility {
         Visibility::Public => Ok(topic),

@@ -19,6 +19,7 @@ use crate::{
 };
 
 impl Running {
+    /// Sets the timer, or with 0 switches it off. Returns `None` if it already had this value.
     pub(crate) async fn set_timer(
         &self,
         topic: &TopicRef,
@@ -46,6 +47,9 @@ impl Running {
 }
 
 impl Stored {
+    /// Records that the user has seen the timer's `change`, and the notice of so many `unconfirmed` posts that expired.
+    ///
+    /// The count is subtracted and not reset, because more posts may have expired since the notice was shown.
     pub(crate) async fn dismiss_timer_notices(
         &self,
         topic: &TopicRef,
@@ -58,6 +62,7 @@ impl Stored {
             notices.expired_unconfirmed = notices.expired_unconfirmed.saturating_sub(unconfirmed);
         })
         .await?;
+        // `Changed::Names` makes the screens read the topics' views again, which carry the notices.
         if let Some(engine) = &self.engine {
             engine.broadcast(NodeEvent::changed(Changed::Names));
         }

@@ -1,7 +1,8 @@
 //! Counts the user's disappearing messages that expired before every member had confirmed them.
 //!
-//! The topic's view shows the count, so that the user knows that somebody may have missed them. Erasing a post also
-//! erases its receipts, so `erasing` calls this first. No post may be counted twice.
+//! The topic's view shows the count, so that the user knows that somebody may have missed them. A member confirms a
+//! post with a *receipt*. Erasing a post also erases its receipts, so `erasing` calls this first. No post may be
+//! counted twice.
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
@@ -20,7 +21,8 @@ use crate::{
     views::{Changed, NodeEvent, TopicEvent},
 };
 
-/// The longest wait for the receipts in the mailboxes. A relay that is down must not keep posts on the disk.
+/// The longest wait for receipts that may lie in a mailbox, the Nostr relays that store messages for offline members.
+/// Erasing waits for the count, so a relay that is down must not hold it up for long.
 const MAILBOX_PATIENCE: Duration = Duration::from_secs(30);
 
 pub(crate) struct UnconfirmedCounter {
@@ -55,6 +57,7 @@ impl UnconfirmedCounter {
         Ok(())
     }
 
+    /// The posts that have expired by `now` and were not checked before, by topic. Deleted posts are left out.
     async fn list_uncounted(
         &self,
         now: UnixMs,
@@ -79,6 +82,7 @@ impl UnconfirmedCounter {
         posts: &[ExpiringPost],
     ) -> Result<Option<u64>, Failure> {
         let ids = posts.iter().map(|post| post.id).collect();
+        // The store returns receipts only for the events that were written on this device.
         let own = self.ports.store.receipts(topic, ids, u32::MAX).await?;
         if own.is_empty() {
             return Ok(None);

@@ -20,7 +20,7 @@ use crate::{
 };
 
 impl Stored {
-    /// The timer for a new post. A public topic has none: any stranger can write its entries.
+    /// The timer for a new post. A public topic never has one, because any stranger could write that entry.
     pub(crate) async fn find_timer(&self, topic: &TopicHandle) -> Result<Option<Timer>, Failure> {
         if topic.group().is_none() {
             return Ok(None);
@@ -33,7 +33,7 @@ impl Stored {
     }
 
     /// Like `find_timer`, but fails if the timer is not the one that the user was shown. `shown_ms` is 0 if they saw
-    /// none.
+    /// none, and `None` skips the check.
     pub(crate) async fn find_shown_timer(
         &self,
         topic: &TopicHandle,
@@ -65,7 +65,9 @@ impl Stored {
                 revision: write.id(),
                 missed_posts: Vec::new(),
             });
-            // A thief writes in the user's name too. So only a change that this device made needs no notice.
+            // Show the notice of a change unless the user has seen it, or this device made it. The author cannot tell
+            // that, because a stolen device signs with the user's key too. So ask the store, which keeps receipts only
+            // for the events that were written here.
             let id = write.id();
             let is_new = notices.seen_change != Some(id)
                 && self.store.written_here(view.id, vec![id]).await?.is_empty();

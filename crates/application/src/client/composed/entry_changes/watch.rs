@@ -2,6 +2,9 @@
 //!
 //! It decides whether another write is *news*, a change that the caller has yet to handle. A script can save the
 //! positions and load them again, to continue where its last run stopped.
+//!
+//! Writes to a key are ordered by their *rank*, which begins with their logical timestamp, the *clock*. A key is *live*
+//! while it has a value, and the *end* of a value is the time at which it expires.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,8 +18,8 @@ use crate::{
     views::{EntryView, Outcome},
 };
 
-/// Most deleted or expired keys that are remembered. Beyond that all are forgotten, which does no harm: the node sends
-/// an event only for a write that is current, never for an older one.
+/// The maximum number of deleted or expired keys that are remembered. Beyond that, all of them are forgotten. That does
+/// no harm, because the node sends an event only for a write that is current, never for an older one.
 const DEAD_MAX: usize = 10_000;
 
 /// The last handled write of each watched key. It is independent of a node, so it can be used again after a restart.
@@ -39,7 +42,7 @@ pub struct EntryPosition {
     revision: EventId,
     is_live: bool,
     end: Option<UnixMs>,
-    /// The hash of its value. The cursor of an earlier release has none.
+    /// The hash of its value, by which `adopt_copy` recognises a copy. A position that an older version saved has none.
     #[serde(default)]
     digest: Option<String>,
 }
@@ -62,7 +65,7 @@ impl EntryPosition {
         }
     }
 
-    /// A deletion that reports this value as gone. Like an expiry, it has the write's own revision and author.
+    /// Makes up a deletion that reports this value as gone. Like an expiry, it has the write's own revision and author.
     fn to_deletion(&self, now: UnixMs) -> EntryView {
         EntryView {
             key: self.key.clone(),
@@ -101,7 +104,8 @@ fn digest_of(entry: &EntryView) -> Option<String> {
 }
 
 impl EntryWatch {
-    /// A watch of the keys that begin with `prefix`, to which every value is news.
+    /// Creates a watch of the keys that begin with `prefix`. It has recorded nothing, so every value counts as a
+    /// change.
     pub fn new(prefix: String) -> Self {
         Self {
             prefix,
@@ -113,18 +117,23 @@ impl EntryWatch {
         key.as_str().starts_with(&self.prefix)
     }
 
-    /// Whether a write changes what its key is known to hold. The deletion that follows an expiry does not.
+    /// Whether a write changes what its key is known to hold. After a value has expired, its writer's node also deletes
+    /// it, and that deletion is not a second change.
     pub(super) fn is_news(&self, entry: &EntryView) -> bool {
         let is_live = entry.outcome == Outcome::Won;
         match self.known.get(&entry.key) {
             None => !entry.is_expiry(),
+            // The same write again is a change only if its value has expired since.
             Some(before) if entry.rank() == before.rank() => before.is_live && !is_live,
+            // A newer write is a change, unless the key had no value before and has none now.
             Some(before) => entry.rank() > before.rank() && (before.is_live || is_live),
         }
     }
 
-    /// Treats a write as the known one if it has the same clock and value. A topic that is recreated after a theft gets
-    /// such copies, and they must not be reported as changes.
+    /// Treats a write as the known one if it has the same clock and value.
+    ///
+    /// When a private topic is recreated after a theft, its entries are copied into the new topic under new ids. Those
+    /// copies must not be reported as changes.
     pub(super) fn adopt_copy(&mut self, entry: &EntryView) {
         if let Some(known) = self.known.get_mut(&entry.key)
             && known.clock == entry.clock
@@ -142,8 +151,9 @@ impl EntryWatch {
 
     /// Like [`is_news`](Self::is_news), for a write that the store has just named as current.
     ///
-    /// If the known write is newer, it has been withdrawn from the store, as one from a clock that was ahead is. Its
-    /// clock is then reset, so that it does not hide later writes.
+    /// If the known write outranks it, the known one has been withdrawn from the store. That happens to a write whose
+    /// author's system clock was ahead. Its logical timestamp is then reset here, so that it does not hide later
+    /// writes.
     pub(super) fn differs_from(&mut self, present: &EntryView) -> bool {
         self.adopt_copy(present);
         if let Some(known) = self.known.get_mut(&present.key)
@@ -164,7 +174,8 @@ impl EntryWatch {
         self.live
     }
 
-    /// Reports a value as deleted that is missing from the store without a deletion, as it may be in a recreated topic.
+    /// Returns a deletion for a value that has vanished from the store without one. That happens if a topic was
+    /// recreated, and the value was not copied.
     pub(super) fn report_missing(
         &self,
         key: &EntryKey,
@@ -179,7 +190,7 @@ impl EntryWatch {
         Some((entry, position))
     }
 
-    /// Records that a change was handled, as in an earlier run.
+    /// Records that a change was handled. A script also calls this to load the positions that its last run saved.
     pub fn record(&mut self, known: EntryPosition) {
         if !self.is_wanted(&known.key) {
             return;
@@ -210,6 +221,7 @@ impl EntryWatch {
         live.map(|(key, _)| key.clone()).collect()
     }
 
+    /// The next time at which a value expires.
     pub(super) fn next_end(&self) -> Option<UnixMs> {
         self.ends.first().map(|(at, _)| *at)
     }
@@ -229,6 +241,7 @@ impl EntryWatch {
         ended
     }
 
+    /// Schedules another check for a value that `take_ended` has returned, but that has not expired on the node yet.
     pub(super) fn look_again(&mut self, key: &EntryKey, at: UnixMs) {
         if let Some(known) = self.known.get_mut(key)
             && known.end.is_none()

@@ -16,7 +16,7 @@ const CONSUL_FIELDS: [&str; 5] = ["key", "flags", "value", "namespace", "partiti
 /// The fields of `etcdctl get -w json`.
 const ETCD_FIELDS: [&str; 4] = ["header", "kvs", "count", "more"];
 
-/// Reads an item of Consul or etcd; `None` for any other.
+/// Reads one item of an export from Consul or etcd. Returns `None` if the item has another form.
 pub(super) fn read_item(item: &Value) -> Option<Result<Form, Words>> {
     let fields = item.as_object()?;
     let has = |name: &str| fields.contains_key(name);
@@ -24,6 +24,7 @@ pub(super) fn read_item(item: &Value) -> Option<Result<Form, Words>> {
         && has("value")
         && fields.keys().all(|it| CONSUL_FIELDS.contains(&it.as_str()));
     let read_consul = |key: &Value, value| Some(to_form(key.as_str()?.to_owned(), value));
+    // Only kukuri's own format has `value_base64`.
     if has("value_base64") {
         None
     } else if has("create_revision") && has("mod_revision") {
@@ -34,6 +35,8 @@ pub(super) fn read_item(item: &Value) -> Option<Result<Form, Words>> {
         // This is the form in which Consul's HTTP API answers.
         read_consul(&item["Key"], &item["Value"])
     } else {
+        // The item has a field that is typical of Consul or etcd, and a value that could be base64. It is unclear
+        // whether to decode that value, so refuse the item.
         let is_marked = ["flags", "create_revision", "mod_revision"]
             .into_iter()
             .any(has);
@@ -42,11 +45,11 @@ pub(super) fn read_item(item: &Value) -> Option<Result<Form, Words>> {
     }
 }
 
-/// The items of an answer of etcd; `None` for a plain object.
+/// Returns the items of an object that `etcdctl get` has printed, or `None` if it is a plain object of keys and values.
 pub(super) fn find_etcd_items(fields: &[(String, String)]) -> Option<Result<Vec<Value>, Words>> {
     let field = |name: &str| {
         let found = fields.iter().find(|(key, _)| key == name);
-        // A text that is no JSON is not etcd's.
+        // A field that does not parse as JSON cannot be etcd's, so it counts as missing.
         found
             .and_then(|(_, json)| serde_json::from_str(json).ok())
             .unwrap_or(Value::Null)
@@ -98,7 +101,7 @@ fn to_form(key: String, value: &Value) -> Result<Form, Words> {
     )
 }
 
-/// `None` unless it is a string in base64.
+/// Decodes a JSON string from base64. Returns `None` for anything else.
 fn decode(value: &Value) -> Option<Vec<u8>> {
     BASE64.decode(value.as_str()?.as_bytes()).ok()
 }

@@ -23,11 +23,11 @@ use crate::{
     views::EntryView,
 };
 
-/// Most wrong lines that the error lists.
+/// The maximum number of wrong lines that the error lists.
 const NAMED_MAX: usize = 10;
 
-/// An expiry is rounded up to a full second. So a time to live is shortened by this much: the write then gets the same
-/// expiry as the line, even if the node makes it a little later.
+/// How much a write's time to live is shortened. The node adds the time to live to the present and rounds up to a full
+/// second. With this slack, the write gets the line's own expiry even if the node handles it up to a second later.
 const SLACK_MS: u64 = 999;
 
 /// A line of the file.
@@ -36,9 +36,9 @@ pub(super) struct Line {
     pub(super) write: EntryWrite,
     /// When the value expires, rounded up to a full second.
     expires_at: Option<UnixMs>,
-    /// The file whose URL the value is.
+    /// The attached file, if the value is the URL of one.
     pub(super) file: Option<NamedFile>,
-    /// Where that file lies, once it is found.
+    /// The path of that file on the disk, once the caller has located it.
     pub(super) path: Option<String>,
 }
 
@@ -136,7 +136,7 @@ fn not_an_array(Words { en, ja }: &Words, error: &serde_json::Error) -> Failure 
     Failure::new(Code::Usage, message)
 }
 
-/// The words of a library, which has only English ones.
+/// Uses a library's English error message for both languages.
 fn untranslated(error: impl ToString) -> Words {
     Words::new(error.to_string(), error.to_string())
 }
@@ -146,19 +146,22 @@ fn explain(error: impl Into<Failure>) -> Words {
     Words::new(failure.in_one_line(), failure.heading().ja)
 }
 
-/// What was read so far.
+/// The state of parsing one input: the valid lines so far, and the errors of the wrong ones.
 #[derive(Debug, Default)]
 struct Reading {
     lines: BTreeMap<EntryKey, Line>,
+    /// Where each key was found, such as "line 3", for the error about a key that comes twice.
     locations: HashMap<EntryKey, Words>,
     wrong: Vec<Words>,
 }
 
 impl Reading {
+    /// Works out the input's format from its first character, and reads it.
     fn take_file(&mut self, bytes: &[u8], name: &Words) -> Result<(), Failure> {
         let first = numbered_lines(bytes).next();
         let opening = first.and_then(|(line, _)| line.trim_ascii_start().first());
         match (opening, text_of(bytes)) {
+            // The input is not valid UTF-8. Fail at once, unless it can be read line by line.
             (_, Err(why)) if why.is_whole_input() || opening == Some(&b'[') => {
                 return Err(not_text_in(name, why));
             }
@@ -170,6 +173,7 @@ impl Reading {
                         .unwrap_or_else(|| Form::deserialize(item).map_err(untranslated))
                 });
             }
+            // This is an export of etcd, one plain object, or the first of several JSON lines.
             (Some(b'{'), Ok(text)) => {
                 match object::read(text).map_err(|error| not_an_object(name, &error))? {
                     Some(fields) => match foreign::find_etcd_items(&fields) {
@@ -234,6 +238,7 @@ impl Reading {
         self.lines.insert(key, line);
     }
 
+    /// Returns the lines if all are valid, and otherwise an error that lists the wrong ones.
     fn done(self, name: &Words, language: Language) -> Result<BTreeMap<EntryKey, Line>, Failure> {
         let count = self.wrong.len();
         let Words { en, ja } = name;
@@ -265,6 +270,7 @@ impl Reading {
     }
 }
 
+/// Parses one JSON line, in the format of Consul, etcd or kukuri.
 fn parsed(line: &str) -> Result<Form, Words> {
     if let Ok(item) = serde_json::from_str(line)
         && let Some(form) = foreign::read_item(&item)
@@ -277,6 +283,7 @@ fn parsed(line: &str) -> Result<Form, Words> {
     })
 }
 
+/// Checks a line's fields, and decodes its value and its expiry.
 fn line_of(form: Form) -> Result<Line, Words> {
     let file = NamedFile::deserialize(form.file).ok();
     let file = file.filter(|file| form.value.as_ref() == Some(&file.url));

@@ -11,13 +11,13 @@ use serde::{
 };
 use serde_json::value::RawValue;
 
-/// An object with one of these fields is an entry. The last is Consul's.
+/// An object with one of these fields is a single exported entry, and not a plain object. The last field is Consul's.
 const ENTRY_FIELDS: [&str; 4] = ["key", "value", "value_base64", "ModifyIndex"];
 
-/// The keys and values of a text that is one plain object; `None` for any other.
+/// Returns the keys and values if the text is one plain object, and otherwise `None`.
 ///
 /// # Errors
-/// If a plain object holds a string that is no Unicode, or an object of several lines is no JSON.
+/// If a plain object holds a string that is not valid Unicode, or an object of several lines is not valid JSON.
 pub(super) fn read(text: &str) -> serde_json::Result<Option<Vec<(String, String)>>> {
     let mut json = serde_json::Deserializer::from_str(text);
     let fields = match Fields::deserialize(&mut json) {
