@@ -399,8 +399,8 @@ fn topic(remedy: &TopicRemedy) -> Spelling {
             "トピックの一覧: kukuri topic list。戻るには、招待をもらって: kukuri topic accept",
         ),
         RecoverDatabase => Instead(
-            "put kukuri.db back and run `kukuri rescue`; or restore a backup: kukuri --profile NAME restore FILE; or ask for an invite",
-            "kukuri.db を元の場所に戻して `kukuri rescue` を実行するか、バックアップから復元するか（kukuri --profile NAME restore FILE）、招待を頼んでください",
+            "stop kukuri, move kukuri.db and kukuri.db-wal aside, put the earlier database back and run `kukuri rescue`; or restore a backup: kukuri --profile NAME restore FILE; or ask for an invite",
+            "kukuri を止めて kukuri.db と kukuri.db-wal を別の場所へ移し、以前のデータベースを戻して `kukuri rescue` を実行するか、バックアップから復元するか（kukuri --profile NAME restore FILE）、招待を頼んでください",
         ),
         NameTopicById | ChooseAnotherName => Plain,
     }

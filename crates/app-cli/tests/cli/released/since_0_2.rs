@@ -126,6 +126,44 @@ impl Release {
     }
 }
 
+#[test]
+#[cfg(unix)]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_guides_lines_go_back_after_a_crash() {
+    use crate::{examples::page, program::check_integrity};
+
+    let home = copied(Home::new(), VERSION_0_3.commit);
+    let mut node = up(&home);
+    said(
+        &home,
+        &["post", "family", "after the upgrade", "--wait", "0"],
+    );
+    node.signal(rustix::process::Signal::KILL);
+    node.wait();
+    let read = |name: &str| fs::read(home.path().join(name)).expect(name);
+    assert!(!read("kukuri.db-wal").is_empty(), "the crash leaves a log");
+    let copy = read("kukuri.db.schema-19.bak");
+
+    let guide = page("docs/guide/upgrading.md");
+    let (_, block) = guide
+        .split_once("```sh\n")
+        .expect("the guide has the lines");
+    let (lines, _) = block.split_once("```").expect("the block ends");
+    let mut shell = std::process::Command::new("sh");
+    run(shell.args(["-c", lines]).current_dir(home.path()), "").check(0, &[]);
+
+    // A command that only reads takes the older schema as it is.
+    VERSION_0_3.check_contents(&home, &ANSWERS, &["epoch", "standing", "has_come"]);
+    check_integrity(&home.path());
+    assert!(read("newer/kukuri.db.schema-19.bak") == copy);
+
+    // The newer database has lost nothing either.
+    check_integrity(&home.path().join("newer"));
+    let newer = home.path().join("newer/kukuri.db");
+    fs::rename(newer, home.path().join("kukuri.db")).expect("moved");
+    assert!(said(&home, &["read", "family"]).contains("after the upgrade"));
+}
+
 /// Declares the tests of one release, in a module of that name.
 macro_rules! tests_of {
     ($module:ident, $release:ident) => {
