@@ -55,7 +55,7 @@ impl Clock for SystemClock {
             let is_kernels = kernel.abs_diff(shown) <= KERNEL_TIME_SECS_MAX;
             is_kernels
                 .then(kernel_clock)
-                .and_then(|(state, status)| follows_server(state, status))
+                .and_then(|(state, error_us)| follows_server(state, error_us))
         }
         #[cfg(not(target_os = "linux"))]
         None
@@ -66,22 +66,30 @@ impl Clock for SystemClock {
 #[cfg(target_os = "linux")]
 const KERNEL_TIME_SECS_MAX: u64 = 2;
 
-/// The state and the status bits of the kernel's clock, by adjtimex(2).
+/// The kernel reports this maximum error, in microseconds, until a time server sets a smaller one. Without further
+/// news from the server, the error grows back to it within nine hours.
+#[cfg(target_os = "linux")]
+const UNKNOWN_ERROR_US: libc::c_long = 16_000_000;
+
+/// The state of the kernel's clock and its maximum error in microseconds, by adjtimex(2).
 #[cfg(target_os = "linux")]
 #[expect(unsafe_code, reason = "no safe crate offers this call")]
-fn kernel_clock() -> (i32, i32) {
+fn kernel_clock() -> (i32, libc::c_long) {
     // SAFETY: `timex` is plain numbers, so zeros are valid. They ask for no change: the kernel only
     // fills them in.
     unsafe {
         let mut clock: libc::timex = std::mem::zeroed();
-        (libc::adjtimex(&raw mut clock), clock.status)
+        (libc::adjtimex(&raw mut clock), clock.maxerror)
     }
 }
 
 /// Whether a time server, of whatever kind, sets the clock; `None` if the kernel refused to say.
+///
+/// This is what `timedatectl` shows. The flag `STA_UNSYNC` cannot tell: a time service may set it only to keep the
+/// kernel from writing the hardware clock.
 #[cfg(target_os = "linux")]
-fn follows_server(state: i32, status: i32) -> Option<bool> {
-    (state >= 0).then_some(status & libc::STA_UNSYNC == 0)
+fn follows_server(state: i32, error_us: libc::c_long) -> Option<bool> {
+    (state >= 0).then_some(error_us < UNKNOWN_ERROR_US)
 }
 
 /// How long the machine has slept since it was started; `None` where the system does not say. On
@@ -238,18 +246,25 @@ mod tests {
     #[test]
     #[cfg(target_os = "linux")]
     fn the_kernel_knows_whether_a_time_server_sets_its_clock() {
-        let (state, status) = kernel_clock();
+        let (state, error_us) = kernel_clock();
         assert!((0..=libc::TIME_ERROR).contains(&state), "{state}");
         assert_eq!(
             SystemClock::start().is_synchronised(),
-            Some(status & libc::STA_UNSYNC == 0)
+            Some(error_us < UNKNOWN_ERROR_US)
         );
-        for (state, status, expected) in [
-            (libc::TIME_OK, libc::STA_PLL, Some(true)),
-            (libc::TIME_ERROR, libc::STA_UNSYNC, Some(false)),
+        for (state, error_us, expected) in [
+            (libc::TIME_OK, 500, Some(true)),
+            // The kernel reports this state whenever `STA_UNSYNC` is set.
+            (libc::TIME_ERROR, 15_999_999, Some(true)),
+            (libc::TIME_ERROR, 16_000_000, Some(false)),
+            (libc::TIME_OK, 16_000_000, Some(false)),
             (-1, 0, None),
         ] {
-            assert_eq!(follows_server(state, status), expected, "{state} {status}");
+            assert_eq!(
+                follows_server(state, error_us),
+                expected,
+                "{state} {error_us}"
+            );
         }
     }
 
