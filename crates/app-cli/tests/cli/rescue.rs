@@ -147,6 +147,29 @@ fn slow_names_and_files_outlive_a_database_that_was_moved_away() {
     assert!(!home.path().join("files.saved").exists());
 }
 
+/// The steps of the guide, after the node on the empty database has crashed.
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_sound_database_that_was_moved_away_comes_back_with_its_files() {
+    let home = owner_with_a_photo();
+    fs::rename(database(&home), home.beside("away")).expect("moved");
+    let node = up(&home);
+    ok(&home, &["topic", "join", "lobby"]);
+    // This kills it.
+    drop(node);
+    assert_eq!(saved_files(&home), [PHOTO]);
+
+    for name in ["kukuri.db", "kukuri.db-wal"] {
+        fs::rename(home.path().join(name), home.beside(name)).expect("moved");
+    }
+    fs::rename(home.beside("away"), database(&home)).expect("moved");
+    assert_eq!(rescue(&home), Value::Null);
+    assert_eq!(topics(&home), ["family private"]);
+    let mut get = home.kukuri(&["file", "get", "family", "last/1", "-o"]);
+    run(get.arg(home.beside("got")), "").check(0, &[]);
+    assert_eq!(fs::read(home.beside("got")).expect("read"), PHOTO);
+}
+
 #[test]
 #[ignore = "starts the program: cargo xtask test slow"]
 fn slow_a_restored_profile_remembers_its_names_before_its_first_start() {

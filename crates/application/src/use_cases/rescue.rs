@@ -63,8 +63,9 @@ pub struct RescuedView {
     pub last_backup: Option<BackupView>,
 }
 
-/// Replaces a damaged database by one with all that can still be read. Returns `None`, and changes
-/// nothing, if it finds no damage. The caller holds the profile's lock.
+/// Replaces a damaged database by one with all that can still be read. If it finds no damage, it leaves
+/// the database as it is and returns `None`. Either way, the database's files come back from the folder to which
+/// they were moved while it was gone. The caller holds the profile's lock.
 ///
 /// # Errors
 /// [`Failure`]; then nothing was deleted.
@@ -82,11 +83,6 @@ pub async fn rescue(
     let groups = write_groups(book.as_ref(), me, &mut salvage).await?;
     write_book(book.as_ref(), &salvage, &groups).await?;
     let has_lost_events = write_events(store.as_ref(), events).await?;
-    // Some damage shows only while the copy is made. If there was none, discard the copy.
-    if !salvage.is_damaged && !has_lost_events {
-        store.close().await?;
-        return Ok(None);
-    }
     for author in &salvage.muted {
         store.mute(*author).await?;
     }
@@ -99,6 +95,11 @@ pub async fn rescue(
     store.change_files(removals.collect()).await?;
     let records = store.all_file_records(None).await?;
     let files = BTreeSet::from_iter(records.iter().map(|record| record.key.file));
+    if !salvage.is_damaged && !has_lost_events {
+        store.close().await?;
+        salvager.take_back(&files)?;
+        return Ok(None);
+    }
 
     let mut view = RescuedView {
         missing_keys: missing_keys(book.as_ref(), me.person).await?,

@@ -57,9 +57,9 @@ pub(super) const RESCUE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "The database holds the keys of your private topics, their owner keys and all messages. kukuri copies what\n\
          it can still read into a new database, keeps the damaged one beside it, and says what is missing. It\n\
-         changes nothing if it finds no damage. Stop the node first. The disk needs room for two copies.",
+         leaves a sound database as it is. Stop the node first. The disk needs room for two copies.",
         "データベースには、非公開トピックの鍵、所有者の鍵、すべてのメッセージが入っています。kukuri はまだ読めるものを\n\
-         新しいデータベースに写し、壊れたものはその横に残して、足りないものを知らせます。壊れていなければ何も\n\
+         新しいデータベースに写し、壊れたものはその横に残して、足りないものを知らせます。壊れていないデータベースは\n\
          変更しません。先にノードを止めてください。ディスクにはデータベース 2 つ分の空きが要ります。",
     ),
     Examples(&[

@@ -20,8 +20,8 @@ pub async fn run(args: &ProfileArgs) -> Result<(), Failure> {
     console.answer(&json!({ "rescued": rescued }), |_| match &rescued {
         Some(rescued) => render::rescued(rescued),
         None => say!(
-            "the database is not damaged; nothing was changed",
-            "データベースは壊れていません。何も変更していません"
+            "the database is not damaged, and was left as it is",
+            "データベースは壊れていないので、そのままにしました"
         ),
     })
 }
