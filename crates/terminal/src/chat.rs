@@ -112,6 +112,8 @@ pub struct Chat {
     is_copy_told: bool,
     /// The last line, if it was not posted because it has a ticket or a key in it.
     held_back: Option<String>,
+    /// The last line, if it was refused because of the clock. Sending it again overrules that.
+    late_line: Option<String>,
     refused: u64,
     leaving_by: Option<Instant>,
 }
@@ -179,6 +181,7 @@ impl Chat {
             clock: ClockWatch::new(),
             is_copy_told: false,
             held_back: None,
+            late_line: None,
             refused: 0,
             leaving_by: None,
         }
@@ -361,6 +364,9 @@ impl Chat {
             // The node of an earlier release refuses it, which loses only a hint.
             let _ = self.client.set_active(true).await;
         }
+        if self.late_line.take().as_deref() == Some(text) {
+            self.client.trust_clock(&self.topic).await?;
+        }
         if !self.has_commands {
             self.post(line, line).await?;
         } else if let Some(kind) = self.hold_back(text) {
@@ -409,7 +415,7 @@ impl Chat {
                     return Err(failure);
                 }
                 self.refuse(&failure);
-                self.restore_if_timer_changed(&failure, typed).await;
+                self.restore_refused_line(&failure, typed).await;
                 Ok(())
             }
         }

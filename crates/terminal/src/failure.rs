@@ -1,6 +1,9 @@
 //! How a failure looks on a terminal.
 
-use kukuri_application::catalogue::{Problem, Words, problems::TopicProblem};
+use kukuri_application::catalogue::{
+    Problem, Words,
+    problems::{PostProblem, TopicProblem},
+};
 use kukuri_node::Failure;
 use serde_json::json;
 
@@ -30,6 +33,12 @@ pub fn shown(failure: &Failure) -> String {
         say!("error: {message}", "エラー: {message}", message = head),
     );
     lines.join("\n  ") + "\n"
+}
+
+/// Whether a message was refused because this device's clock seems to be behind by more than the timer.
+pub fn is_late_clock(failure: &Failure) -> bool {
+    let problem = failure.problem.as_deref();
+    matches!(problem, Some(Problem::Post(PostProblem::LateClock { .. })))
 }
 
 /// The message alone, for a line that reports a failure in passing.

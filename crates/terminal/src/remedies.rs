@@ -320,6 +320,7 @@ fn post(remedy: &PostRemedy) -> Spelling {
     use PostRemedy::*;
     match remedy {
         ListPosts { topic } => Run(format!("read {}", argument(topic))),
+        SetOrTrustClock { topic } => Run(format!("topic timer {} --trust-clock", argument(topic))),
         MuteAuthor => run("mute AUTHOR"),
         ListBookmarks => run("bookmark"),
         ListEntries => run("kv list TOPIC"),

@@ -9,6 +9,7 @@ import { useToasts } from "../stores/app/toasts";
 import { Button } from "./Button";
 import { copyText } from "./clipboard";
 import { MessageTiles } from "./Outbox";
+import { SendAnyway } from "./SendAnyway";
 
 type RefusedPostsProps = {
   messages: readonly Message[];
@@ -56,6 +57,7 @@ export function RefusedPosts({ messages, error, composer }: RefusedPostsProps) {
             <Button size="small" look="danger" onClick={composer.retry}>
               {t.conversation.tryAgain}
             </Button>
+            <SendAnyway error={error} topic={messages[0]?.topic} send={composer.retry} />
             <Button size="small" onClick={composer.edit}>
               {t.editPost}
             </Button>

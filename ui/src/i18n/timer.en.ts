@@ -27,6 +27,8 @@ export const timerEn = {
   turnedOff: (name: string) => `${name} turned off disappearing messages.`,
   unconfirmed: (n: number) =>
     `${counted(n, "message")} disappeared before everybody had confirmed ${n === 1 ? "it" : "them"}.`,
+  sendAnyway: "Send anyway",
+  notTrusted: "The message could not be sent",
   dismiss: "OK",
   notDismissed: "The notice could not be hidden",
   stillDisappears: "The message and its files will still disappear when its timer ends.",

@@ -25,6 +25,8 @@ export const timerJa: typeof timerEn = {
   changed: (name, days) => `${name}が消えるメッセージを ${time(days)}に設定しました。`,
   turnedOff: (name) => `${name}が消えるメッセージをオフにしました。`,
   unconfirmed: (n) => `${String(n)} 件のメッセージが、全員の受信を確認できないまま消えました。`,
+  sendAnyway: "このまま送信",
+  notTrusted: "メッセージを送信できませんでした",
   dismiss: "閉じる",
   notDismissed: "お知らせを閉じられませんでした",
   stillDisappears: "この操作をしても、メッセージとファイルは期限が来ると消えます。",

@@ -204,6 +204,7 @@ export const setTimer = (topic: TopicId, duration_ms: number) =>
   call("topic.set_timer", { topic: ref(topic), duration_ms });
 export const dismissTimerNotices = (topic: TopicId, change: string | null, unconfirmed: number) =>
   call("topic.dismiss_timer_notices", { topic: ref(topic), change, unconfirmed });
+export const trustClock = (topic: TopicId) => call("topic.trust_clock", { topic: ref(topic) });
 export const quote = (
   topic: TopicId,
   id: string,

@@ -243,6 +243,14 @@ requests! {
     } -> (),
     pub fn dismiss_timer_notices = local.stored().dismiss_timer_notices(&topic, change, unconfirmed);
 
+    /// Records the user's word that this device's clock is right. For a week, a disappearing message in this topic is
+    /// then sent even if it has ended already by the clocks of the others.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::DiskFull`] and its kin.
+    "topic.trust_clock" [Window, Browser] TopicTrustClock { topic: TopicRef } -> (),
+    pub fn trust_clock = local.stored().trust_clock(&topic);
+
     // Mailboxes
 
     /// The mailbox of a private topic on this device.

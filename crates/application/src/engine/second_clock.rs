@@ -4,7 +4,10 @@
 //! year ahead would erase every message that expires in that year. After the last agreement with a member or a relay,
 //! the time advances monotonically, so a later jump of the wall clock cannot move it forward.
 
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::{
+    collections::BTreeMap,
+    sync::{Mutex, MutexGuard, PoisonError},
+};
 
 use kukuri_domain::{Now, UnixMs, limits::EVENT_FUTURE_MS_MAX};
 use tokio::sync::Notify;
@@ -16,6 +19,8 @@ pub(crate) struct SecondClock {
     /// When a second clock last agreed with this machine's. The wall time is the earlier of the two.
     last: Mutex<Option<Now>>,
     caught_up: Notify,
+    /// The time that each mailbox relay told last, by its host, with our monotonic time at that moment.
+    relays: Mutex<BTreeMap<String, Now>>,
 }
 
 impl SecondClock {
@@ -47,6 +52,22 @@ impl SecondClock {
         self.caught_up.notified().await;
     }
 
+    /// Records the time that a mailbox relay has told, whether or not it agrees with ours.
+    pub(crate) fn record_relay(&self, host: &str, unix: UnixMs, now: Now) {
+        self.record(ahead_ms(unix, now), now);
+        let mut relays = self.relays.lock().unwrap_or_else(PoisonError::into_inner);
+        relays.insert(host.to_owned(), Now { unix, ..now });
+    }
+
+    /// The host of each relay that has told its time, and the milliseconds by which its clock is ahead of ours.
+    pub(crate) fn list_relay_clocks(&self, now: Now) -> Vec<(String, i64)> {
+        let relays = self.relays.lock().unwrap_or_else(PoisonError::into_inner);
+        let clocks = relays.iter();
+        Vec::from_iter(
+            clocks.map(|(host, told)| (host.clone(), ahead_ms(advance(*told, now), now))),
+        )
+    }
+
     fn last(&self) -> MutexGuard<'_, Option<Now>> {
         self.last.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -59,7 +80,12 @@ fn agree(one: UnixMs, other: UnixMs) -> bool {
 
 /// The wall time of `then`, plus the monotonic time since.
 fn advance(then: Now, now: Now) -> UnixMs {
-    UnixMs(then.unix.0 + now.mono_ms.saturating_sub(then.mono_ms))
+    let passed_ms = now.mono_ms.saturating_sub(then.mono_ms);
+    UnixMs(then.unix.0.saturating_add(passed_ms))
+}
+
+fn ahead_ms(theirs: UnixMs, now: Now) -> i64 {
+    theirs.0.wrapping_sub(now.unix.0).cast_signed()
 }
 
 #[cfg(test)]

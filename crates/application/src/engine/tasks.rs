@@ -251,7 +251,7 @@ pub(super) async fn answer(
         tracing::debug!(peer = %peer.short(), "a member is not answered yet");
         return Done::Nothing;
     }
-    let (answer, done) = match answered(&ports, topic, peer, request).await {
+    let (answer, done) = match answered(&ports, topic, peer, request, clock_skew_ms).await {
         Ok(answered) => answered,
         Err(refused) => {
             tracing::debug!(%refused, peer = %peer.short(), "a member is not answered");
@@ -289,6 +289,7 @@ async fn answered(
     topic: TopicId,
     peer: PeerId,
     request: SyncRequest,
+    clock_skew_ms: i64,
 ) -> Result<(SyncAnswer, Done), String> {
     let store = &ports.store;
     // For requests that only inform this node: the peer gets an empty answer, and the session gets the news.
@@ -308,7 +309,22 @@ async fn answered(
             let answer = newest_some(store.as_ref(), topic, n, before).await;
             return Ok((answer.map_err(failed)?, Done::Nothing));
         }
-        SyncRequest::Receipt(ids) => {
+        SyncRequest::Receipt(mut ids) => {
+            // A peer whose clock is far ahead of ours confirms a message that has ended there, although it never shows
+            // it. Such a receipt must not count, or the writer would not learn that the message was lost.
+            if clock_skew_ms > EVENT_FUTURE_MS_MAX.cast_signed() {
+                let theirs = UnixMs(
+                    ports
+                        .clock
+                        .now()
+                        .unix
+                        .0
+                        .saturating_add_signed(clock_skew_ms),
+                );
+                let mut stored = store.get(topic, ids).await.map_err(failed)?;
+                stored.retain(|it| !(it.event.is_message_part() && it.event.has_expired(theirs)));
+                ids = stored.iter().map(|it| it.event.id()).collect();
+            }
             let held = store.record_held(topic, peer, ids).await.map_err(failed)?;
             return told(session::Input::Held(held));
         }

@@ -661,6 +661,16 @@ impl TopicHandle {
         ClockView::of(clocks, self.ports.clock.is_synchronised())
     }
 
+    /// The name of each connected member who has told their time, and the milliseconds by which their clock is ahead.
+    pub(crate) async fn list_member_clocks(&self) -> Result<Vec<(String, i64)>, TopicClosed> {
+        let clocks = self.snapshot(false).await?.clocks.into_iter();
+        let named = clocks.map(|(peer, ahead_ms)| {
+            let name = self.audience.author_of(peer).and_then(|it| it.name);
+            (name.unwrap_or_else(|| peer.short().to_string()), ahead_ms)
+        });
+        Ok(named.collect())
+    }
+
     async fn peer_views(&self, snapshot: &Snapshot) -> Vec<PeerView> {
         let ids = snapshot.neighbours.iter().map(|(peer, _)| *peer).collect();
         let paths = self.ports.network.paths(ids).await;

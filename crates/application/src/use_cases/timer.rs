@@ -10,11 +10,15 @@
 //! A stored post's expiry must never be derived from the topic's timer. Only the time that its author has signed
 //! counts.
 
+mod late_clock;
 mod requests;
 pub(crate) mod unconfirmed;
 mod views;
 
-use std::{collections::BTreeMap, time::Duration};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
 
 use kukuri_domain::{EventId, TopicId, UnixMs};
 use kukuri_protocol::json::record_key;
@@ -27,7 +31,8 @@ use crate::{
     views::TopicEvent,
 };
 
-/// The notices of all topics. A damaged record counts as empty, because it only decides what is shown.
+/// The notices of all topics. A damaged record counts as empty: the user then misses a notice, or is asked about the
+/// clock again.
 const NOTICES: RecordKey<BTreeMap<TopicId, Notices>> = record_key("timer/notices").expendable();
 
 /// The longest time between two queries for posts that expire. The task cannot simply sleep until the next known
@@ -35,14 +40,20 @@ const NOTICES: RecordKey<BTreeMap<TopicId, Notices>> = record_key("timer/notices
 const LOOK_AHEAD_MS: u64 = 60_000;
 
 /// The state of a topic's notices on this device.
-#[derive(Debug, Clone, Copy, Default, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 struct Notices {
     /// The last write to the timer that the user has seen.
     seen_change: Option<EventId>,
     /// How many of the user's posts expired unconfirmed, minus those whose notice the user has dismissed.
     expired_unconfirmed: u64,
-    /// The latest expiry among the posts that were checked for that count. It keeps a post from being counted twice.
+    /// The expired own posts that were checked for that count, and are not erased yet.
+    #[serde(default)]
+    counted: BTreeSet<EventId>,
+    /// Release 0.4.0 kept the latest end among the checked posts instead. The first count resets it.
     counted_until: UnixMs,
+    /// When the user said that this device's clock is right, although other clocks outvote it.
+    #[serde(default)]
+    clock_trusted_at: Option<UnixMs>,
 }
 
 /// Tells the subscribers of a topic whenever one of its posts expires. Runs until the future is dropped.

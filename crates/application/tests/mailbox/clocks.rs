@@ -93,3 +93,20 @@ async fn a_start_with_the_clock_a_year_wrong_does_not_harm_the_next() {
             .await;
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_relay_outvotes_a_late_clock_until_the_user_trusts_it() {
+    let world = World::default();
+    let [mut oma, _jun] = world.family_using(&[ONE]).await;
+    oma.clock.set_ahead_ms(-2 * DAY_MS);
+    world.start(&mut oma).await;
+    settle().await;
+    let client = oma.client();
+    let set = client.set_timer(home(), DAY_MS.cast_unsigned()).await;
+    set.expect("set");
+
+    let refusal = client.post(home(), "hi").await.expect_err("too late");
+    assert!(refusal.message.contains(url(ONE).host()), "{refusal:?}");
+    client.trust_clock(home()).await.expect("recorded");
+    oma.say("hi").await;
+}

@@ -26,6 +26,12 @@ pub struct TimerArgs {
     ))]
     #[arg(long, conflicts_with = "time")]
     pub dismiss: bool,
+    #[arg(help = pick(
+        "For a week, send messages even if they have disappeared already by the others' clocks",
+        "ほかの時計ではすでに消えているメッセージも、1 週間はそのまま送る",
+    ))]
+    #[arg(long, conflicts_with_all = ["time", "dismiss"])]
+    pub trust_clock: bool,
     #[arg(help = shared::wait())]
     #[arg(long, value_name = "SECS", default_value_t = 10)]
     pub wait: u64,

@@ -43,6 +43,7 @@ pub async fn forward(args: &ProfileArgs, options: &ForwardArgs) -> Result<(), Fa
         let mut with_location = options.with_location;
         let id = post.event.id();
         let mut has_fetched = false;
+        sending.wait_for_other_clock().await;
         let posted = loop {
             let sent = client.forward(&topic, id, &into, only, to_public, with_location);
             let failure = match sent.await {

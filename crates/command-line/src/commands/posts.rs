@@ -2,7 +2,7 @@
 
 use std::io::{self, IsTerminal as _, Read as _};
 
-use kukuri_application::catalogue::problems::PostRemedy;
+use kukuri_application::{catalogue::problems::PostRemedy, views::PostView};
 use kukuri_domain::{
     TopicRef,
     encoding::{text_of, with_plain_line_ends},
@@ -11,7 +11,12 @@ use kukuri_domain::{
 };
 use kukuri_node::{Code, Failure};
 use kukuri_terminal::{
-    console, input, keyboard::END_OF_INPUT, language::say, references::post_ref,
+    console::{self, Console},
+    failure::is_late_clock,
+    input,
+    keyboard::END_OF_INPUT,
+    language::say,
+    references::post_ref,
 };
 use kukuri_wiring::Need;
 
@@ -52,9 +57,13 @@ pub async fn post(args: &ProfileArgs, options: &PostArgs) -> Result<(), Failure>
             None => None,
         };
         let bytes = attaching::inspect(client, console, &mut files).await?;
+        sending.wait_for_other_clock().await;
         let posting = client.publish(&topic, &text, reply_to, files);
-        let posted = progress::copying(console, bytes, posting).await?;
-        sending.finish_post(console, posted).await
+        let posted = progress::copying(console, bytes, posting).await;
+        if options.text.as_deref().is_none_or(|text| text == "-") {
+            show_refused_text(console, &text, &posted);
+        }
+        sending.finish_post(console, posted?).await
     })
     .await
 }
@@ -70,6 +79,14 @@ pub fn text_given(args: &ProfileArgs, text: Option<&str>) -> Result<String, Fail
             }
             Ok(text)
         }
+    }
+}
+
+/// Prints a text from standard input that was refused because of the clock. No shell history has it.
+fn show_refused_text(console: Console, text: &str, posted: &Result<PostView, Failure>) {
+    if !text.is_empty() && posted.as_ref().is_err_and(is_late_clock) {
+        console.remark(&say!("this was not sent:", "次の内容は送信していません:"));
+        console.remark(&kukuri_terminal::text::lines(text).join("\n"));
     }
 }
 

@@ -42,6 +42,7 @@ async fn send(args: &ProfileArgs, options: &QuoteArgs, text: &str) -> Result<(),
         let wait = Duration::from_secs(options.wait);
         let sending = Sending::begin(access, target, wait).await?;
         let id = id.found(client, &topic, None).await?.event.id();
+        sending.wait_for_other_clock().await;
         let posted = client.quote(&topic, id, text, into.clone()).await?;
         sending.finish_post(console, posted).await
     })

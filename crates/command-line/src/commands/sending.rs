@@ -40,6 +40,10 @@ const EVENT_WAIT_SECS: u64 = 10;
 /// How often to check whether members refuse the event because of its time.
 const CLOCK_EVERY: Duration = Duration::from_secs(1);
 
+/// The longest wait for another clock before a disappearing message is written, and the interval of the checks.
+const OTHER_CLOCK_WAIT: Duration = Duration::from_secs(3);
+const OTHER_CLOCK_EVERY: Duration = Duration::from_millis(50);
+
 /// The time of `--wait`, or its default.
 pub fn wait_of(secs: Option<u64>, has_files: bool) -> Duration {
     Duration::from_secs(secs.unwrap_or(if has_files {
@@ -128,6 +132,28 @@ impl<'a> Sending<'a> {
             notes,
             requires_receipt: false,
         })
+    }
+
+    /// Waits briefly until a member or a mailbox has told its time, if the topic has a timer. The node refuses a
+    /// message that a late clock would destroy, but one that was started for this command knows no other clock yet.
+    pub async fn wait_for_other_clock(&self) {
+        if self.view.timer.is_none() || self.view.clock.is_synchronised == Some(true) {
+            return;
+        }
+        let has_other_clock = |view: TopicView| {
+            let mut relays = view.mailbox.iter().flat_map(|mailbox| &mailbox.relays);
+            view.clock.members > 0 || relays.any(|relay| relay.is_read)
+        };
+        let end = Instant::now() + self.wait.min(OTHER_CLOCK_WAIT);
+        while Instant::now() < end
+            && !self
+                .client
+                .topic(&self.topic)
+                .await
+                .is_ok_and(has_other_clock)
+        {
+            sleep(OTHER_CLOCK_EVERY).await;
+        }
     }
 
     /// Waits for a receipt also where a node goes on running, or a mailbox has the event.

@@ -65,7 +65,7 @@ impl Chat {
             Ok(ended) => ended,
             Err(failure) => {
                 self.output.complain(failure::shown(&failure).trim_end());
-                self.restore_if_timer_changed(&failure, text).await;
+                self.restore_refused_line(&failure, text).await;
                 None
             }
         }

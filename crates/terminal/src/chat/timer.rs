@@ -7,7 +7,7 @@ use kukuri_domain::{EventId, UnixMs, topic::Visibility};
 use kukuri_node::{Code, Failure};
 
 use super::{Chat, Output, shown::Shown};
-use crate::{language::say, render::timer, screen::Screen};
+use crate::{failure::is_late_clock, language::say, render::timer, screen::Screen};
 
 /// What the chat has shown of the timer.
 #[derive(Default)]
@@ -73,12 +73,20 @@ impl Chat {
         };
     }
 
-    /// Gives a line back to the user if the node refused it because the timer had changed.
-    pub(super) async fn restore_if_timer_changed(&mut self, failure: &Failure, line: &str) {
+    /// Gives a line back to the user if the node refused it because the timer had changed, or because of the clock.
+    pub(super) async fn restore_refused_line(&mut self, failure: &Failure, line: &str) {
         if failure.code == Code::Conflict {
             self.show_notices().await;
-            self.output.on_screen(|screen| screen.restore_line(line));
+        } else if is_late_clock(failure) && self.has_commands {
+            self.late_line = Some(line.trim().to_owned());
+            self.remark(&say!(
+                "or send the same line again to send it anyway",
+                "同じ行をもう一度送ると、そのまま送信します"
+            ));
+        } else {
+            return;
         }
+        self.output.on_screen(|screen| screen.restore_line(line));
     }
 
     /// Draws the conversation anew once a post on the screen has ended. A terminal cannot take out single lines.

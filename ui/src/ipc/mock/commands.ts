@@ -354,6 +354,7 @@ export function answersOf(world: World): Answers {
     "mailbox.dismiss": noServers,
     "topic.set_timer": noTimers,
     "topic.dismiss_timer_notices": noTimers,
+    "topic.trust_clock": noTimers,
     "mailbox.revert": noServers,
     "topic.unconfirmed": () => [],
     "pin.list": () => [],

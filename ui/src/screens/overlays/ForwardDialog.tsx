@@ -7,6 +7,7 @@ import { Face } from "../../components/Face";
 import { Field } from "../../components/Field";
 import { Name, NameKey } from "../../components/Name";
 import { ErrorNotice, Notice } from "../../components/Notice";
+import { SendAnyway } from "../../components/SendAnyway";
 import { TargetTimer } from "../../components/TimerLine";
 import { NotesPicture, TopicPicture } from "../../components/TopicPicture";
 import { useAsking } from "../../components/useAsking";
@@ -149,7 +150,19 @@ export function ForwardDialog({ topic, post, file, onClose }: ForwardProps) {
           }}
         />
       )}
-      {error === null ? null : <ErrorNotice error={error} title={f.failed} />}
+      {error === null ? null : (
+        <ErrorNotice
+          error={error}
+          title={f.failed}
+          actions={
+            <SendAnyway
+              error={error}
+              topic={intoTopic?.id}
+              send={() => void send(consent, timerOf(intoTopic))}
+            />
+          }
+        />
+      )}
     </Dialog>
   );
 }

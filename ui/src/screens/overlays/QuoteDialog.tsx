@@ -5,6 +5,7 @@ import { Dialog } from "../../components/Dialog";
 import { ErrorNotice } from "../../components/Notice";
 import { Quoted } from "../../components/post/QuoteBox";
 import { SecretNotice } from "../../components/SecretNotice";
+import { SendAnyway } from "../../components/SendAnyway";
 import { TargetTimer } from "../../components/TimerLine";
 import { isMember } from "../../domain/groups";
 import { timerOf } from "../../domain/timer";
@@ -127,7 +128,13 @@ export function QuoteDialog({ topic, post, unsent, onClose }: QuoteDialogProps) 
               : t.publicComposer}
         </p>
       </form>
-      {unsent?.error == null ? null : <ErrorNotice error={unsent.error} title={t.quote.notSent} />}
+      {unsent?.error == null ? null : (
+        <ErrorNotice
+          error={unsent.error}
+          title={t.quote.notSent}
+          actions={<SendAnyway error={unsent.error} topic={into} send={send} />}
+        />
+      )}
       {unsent?.secret == null ? null : (
         <SecretNotice
           secret={unsent.secret}

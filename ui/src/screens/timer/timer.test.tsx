@@ -4,6 +4,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { en } from "../../i18n/en";
 import type { PostView, TopicView } from "../../ipc/bindings";
 import type { World } from "../../ipc/mock";
+import { mockError } from "../../ipc/mock/errors";
 import { arrive, fail } from "../../ipc/mock/world";
 import { FAMILY, FAMILY_NOW, KEN_TALK } from "../../ipc/mock/family";
 import { topicId } from "../../ipc/mock/ids";
@@ -72,6 +73,20 @@ it("a message goes with the timer that was shown, and stays if that has changed"
   answerWith(mock, {});
   await user.click(button(en.conversation.tryAgain));
   await waitFor(() => expect(argsOf(mock, "post")).toMatchObject([{ timer_ms: 7 * DAY_MS }]));
+});
+
+it("a message that a late clock would destroy keeps its text, and can be sent anyway", async () => {
+  const { mock, user } = await openFamily();
+  changeTopic(mock, FAMILY, { timer: timer(1) });
+  const refusal = mockError("late_clock", "this device's clock says 2025-11-30");
+  answerWith(mock, { post: vi.fn().mockRejectedValue(refusal) });
+  await user.type(composer(), "4711{Enter}");
+  await screen.findByText("4711", { selector: ".refused-text" });
+  const trust = vi.fn(() => null);
+  answerWith(mock, { "topic.trust_clock": trust });
+  await user.click(button(en.timer.sendAnyway));
+  await screen.findByText("4711", { selector: ".post-text" });
+  expect(trust).toHaveBeenCalledOnce();
 });
 
 it("a quote shows the timer of its target, goes with it, and stays if that has changed", async () => {

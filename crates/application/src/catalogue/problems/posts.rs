@@ -88,6 +88,10 @@ problems! {
         TimerChanged => Conflict,
             "the timer for disappearing messages has changed, so this message was not sent",
             "消えるメッセージのタイマーが変更されたため、このメッセージは送信しませんでした";
+        LateClock { topic: TopicName, clocks: String, their_date: String, own_date: String } => Refused,
+            "this device's clock says {own_date}, but it is {their_date} for {clocks}; the message would have disappeared before it arrived in {topic}",
+            "このデバイスの時計は {own_date} ですが、{clocks} の時計は {their_date} です。メッセージは {topic} に届く前に消えてしまいます",
+            remedy = PostRemedy::SetOrTrustClock { topic: topic.clone() };
         CopyOfExpiringPost => Refused,
             "a disappearing message cannot be quoted, reposted or forwarded",
             "消えるメッセージは、引用、リポスト、転送ができません";
@@ -164,6 +168,9 @@ remedies! {
         NamePostOrTime => "give the id of a message, or a time", "メッセージの ID か時刻を指定してください";
         ListPosts { topic: TopicName } =>
             "see the messages with their ids", "メッセージとその ID を確かめてください";
+        SetOrTrustClock { topic: TopicName } =>
+            "set this device's clock; if it is right, say so and send again",
+            "このデバイスの時計を合わせてください。時計が正しければ、そう指定してから送り直してください";
         GiveMoreDigits => "give more digits of the id", "ID の桁をもっと多く指定してください";
         MuteAuthor =>
             "mute its author to see it no more", "見たくないときは、書いた人をミュートしてください";

@@ -301,6 +301,66 @@ async fn a_post_that_is_sent_again_keeps_its_lifetime() {
     );
 }
 
+/// Sets a device's clock, and lets it and the other device tell each other their times.
+async fn set_clock(hub: &Hub, device: &Device, clock: &TokioClock, other: &Device, ahead_ms: i64) {
+    device.connect(hub, &[other], false).await;
+    settle().await;
+    clock.set_ahead_ms(ahead_ms);
+    hub.set_clock_skew_ms(device.client.peer_id(), ahead_ms);
+    device.connect(hub, &[other], true).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_late_clock_is_refused_until_the_user_trusts_it_and_the_loss_is_counted_once() {
+    let hub = Hub::new();
+    let (aya, ken, clock) = family(&hub).await;
+    let topic = &name(FAMILY);
+    let lasting = ken.post(FAMILY, "lasting").await;
+    ken.set_timer(FAMILY, DAY).await;
+    // An earlier message expires in the usual way, and is checked.
+    ken.post(FAMILY, "in time").await;
+    sleep(Duration::from_millis(DAY + 300_000)).await;
+    assert_eq!(ken.topic(FAMILY).await.expired_unconfirmed, 0);
+
+    set_clock(&hub, &ken, &clock, &aya, -3_600_000).await;
+    ken.post(FAMILY, "an hour late, which is less than the timer")
+        .await;
+    set_clock(&hub, &ken, &clock, &aya, -400 * DAY.cast_signed()).await;
+    let client = &ken.client;
+    for sending in [
+        client.post(topic, "lost"),
+        client.quote(topic, lasting, "lost", None),
+        client.forward(topic, lasting, topic, None, false, false),
+    ] {
+        let refusal = sending.await.expect_err("it would be lost");
+        assert_eq!(refusal.code, Code::Refused);
+        assert!(refusal.message.contains("for Aya;"), "{refusal:?}");
+    }
+
+    client.trust_clock(topic).await.expect("recorded");
+    let lost = ken.post(FAMILY, "anyway").await;
+    settle().await;
+    assert_eq!(ken.find(FAMILY, lost).await.state.held_by, 0);
+    set_clock(&hub, &ken, &clock, &aya, 0).await;
+    assert_eq!(ken.topic(FAMILY).await.expired_unconfirmed, 1);
+    sleep(Duration::from_secs(3_600)).await;
+    assert_eq!(ken.topic(FAMILY).await.expired_unconfirmed, 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn one_clock_that_is_ahead_stops_nobody_whose_clock_another_member_confirms() {
+    let hub = Hub::new();
+    let (aya, ken, clock) = family(&hub).await;
+    aya.set_timer(FAMILY, DAY).await;
+    set_clock(&hub, &ken, &clock, &aya, 400 * DAY.cast_signed()).await;
+    let refused = aya.client.post(name(FAMILY), "one against one").await;
+    assert_eq!(refused.expect_err("unclear").code, Code::Refused);
+
+    let _laptop = aya.pair(&hub).await;
+    settle().await;
+    aya.post(FAMILY, "two against one").await;
+}
+
 #[tokio::test(start_paused = true)]
 async fn merged_notes_keep_their_ends() {
     let aya = Device::new(&Hub::new(), "Aya", None).await;

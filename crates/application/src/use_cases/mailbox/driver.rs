@@ -65,7 +65,8 @@ pub(super) struct Driver {
     requests: mpsc::Receiver<Request>,
     /// Notified when the status of a mailbox has changed, which may let a waiting direct message go on.
     has_news: Arc<Notify>,
-    connections: BTreeMap<ConnectionId, (mpsc::Sender<ToRelay>, AbortHandle)>,
+    /// For each connection: its queue, its task, and the relay's host.
+    connections: BTreeMap<ConnectionId, (mpsc::Sender<ToRelay>, AbortHandle, String)>,
     /// The channel on which the connection tasks report to the driver. `received` is its other end.
     to_driver: mpsc::Sender<Input>,
     received: mpsc::Receiver<Input>,
@@ -239,9 +240,11 @@ impl Driver {
     fn drive(&mut self, input: Input) {
         let now = self.jobs.ports.clock.now();
         // A relay may report its time when it connects. The engine uses that to cross-check the system clock.
-        if let Input::Connected(_, Some(date)) = &input {
-            let ahead_ms = date.0.wrapping_sub(now.unix.0).cast_signed();
-            self.jobs.engine.second_clock().record(ahead_ms, now);
+        if let Input::Connected(id, Some(date)) = &input
+            && let Some((_, _, host)) = self.connections.get(id)
+        {
+            let second_clock = self.jobs.engine.second_clock();
+            second_clock.record_relay(host, *date, now);
         }
         for effect in self.machine.handle(input, now) {
             self.carry_out(effect);
@@ -253,7 +256,8 @@ impl Driver {
         match effect {
             Effect::Connect(id, url) => {
                 let (sender, outgoing) = mpsc::channel(OUTGOING_CAPACITY);
-                let span = error_span!("relay", host = url.host());
+                let host = url.host().to_owned();
+                let span = error_span!("relay", host);
                 let talking = converse(
                     self.relays.clone(),
                     url,
@@ -262,15 +266,15 @@ impl Driver {
                     self.to_driver.clone(),
                 );
                 let task = self.tasks.spawn(talking.instrument(span));
-                self.connections.insert(id, (sender, task));
+                self.connections.insert(id, (sender, task, host));
             }
             Effect::Disconnect(id) => {
-                if let Some((_, task)) = self.connections.remove(&id) {
+                if let Some((_, task, _)) = self.connections.remove(&id) {
                     task.abort();
                 }
             }
             Effect::Send(id, message) => {
-                let sender = self.connections.get(&id).map(|(sender, _)| sender);
+                let sender = self.connections.get(&id).map(|(sender, ..)| sender);
                 // A relay whose queue is full counts as failed. A closed queue needs nothing: its task has reported the
                 // failure.
                 if let Some(Err(mpsc::error::TrySendError::Full(_))) =

@@ -87,8 +87,8 @@ impl Stored {
     }
 }
 
-/// The joined topic in which the user sees a post that the store keeps under `holder`. Returns `None` if a host of the
-/// community has hidden the post.
+/// The joined topic in which the user sees a post that the store keeps under `holder`. Returns `None` if a moderator of
+/// the community has hidden the post.
 pub(crate) fn showing<'a>(
     topics: &'a [JoinedTopic],
     sources: &BTreeMap<TopicId, Source>,

@@ -68,6 +68,9 @@ impl Running {
         }
         let shown_ms = draft.shown_timer_ms;
         let timer = self.stored.find_shown_timer(topic, shown_ms).await?;
+        if let Some(timer) = timer {
+            self.refuse_late_clock(topic, timer).await?;
+        }
         let id = topic.keys().id;
         let author = topic.own_author();
 

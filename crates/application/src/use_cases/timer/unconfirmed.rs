@@ -1,8 +1,10 @@
 //! Counts the user's disappearing messages that expired before every member had confirmed them.
 //!
 //! The topic's view shows the count, so that the user knows that somebody may have missed them. A member confirms a
-//! post with a *receipt*. Erasing a post also erases its receipts, so `erasing` calls this first. No post may be
-//! counted twice.
+//! post with a *receipt*. Erasing a post also erases its receipts, so `erasing` calls this first.
+//!
+//! No post may be counted twice. The checked posts are remembered by id and not by time, because a post that was
+//! written under a late clock may end long before those that were checked already.
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
@@ -35,19 +37,33 @@ impl UnconfirmedCounter {
     /// Adds the posts that have expired by `now` to the counts of their topics.
     pub(crate) async fn count_until(&self, now: UnixMs) -> Result<(), Failure> {
         let deadline = Instant::now() + MAILBOX_PATIENCE;
-        for (topic, posts) in self.list_uncounted(now).await? {
-            let Some(mut count) = self.count_among(topic, &posts).await? else {
+        let store = &self.ports.store;
+        let mut all = self.ports.book.record(NOTICES).await?.unwrap_or_default();
+        let mut expired = BTreeMap::from_iter(all.keys().map(|topic| (*topic, Vec::new())));
+        for post in store.expiring_posts(UnixMs(0), now).await? {
+            if !post.is_deleted {
+                expired.entry(post.topic).or_default().push(post);
+            }
+        }
+        for (topic, mut posts) in expired {
+            let old = all.remove(&topic).unwrap_or_default();
+            // A post stays among the checked ones until it is erased, even if the clock goes back before its end.
+            let ids = posts.iter().map(|post| &post.id).chain(&old.counted);
+            let own = store.written_here(topic, ids.copied().collect()).await?;
+            if own == old.counted && old.counted_until == UnixMs(0) {
                 continue;
-            };
+            }
+            posts.retain(|it| it.expires_at > old.counted_until && !old.counted.contains(&it.id));
+            let mut count = self.count_among(topic, &posts).await?;
             if count > 0 && self.ports.book.joined_topic(topic).await?.is_some() {
                 // The mailbox may hold further receipts. If it cannot be read in time, count with those that are here.
                 let _ = timeout_at(deadline, self.read_mailbox(topic)).await;
-                count = self.count_among(topic, &posts).await?.unwrap_or(0);
+                count = self.count_among(topic, &posts).await?;
             }
-            let last_end = posts.iter().map(|post| post.expires_at).max();
             update_notices(self.ports.book.as_ref(), topic, |notices| {
                 notices.expired_unconfirmed += count;
-                notices.counted_until = last_end.unwrap_or(now);
+                notices.counted = own;
+                notices.counted_until = UnixMs(0);
             })
             .await?;
             if count > 0 {
@@ -57,43 +73,18 @@ impl UnconfirmedCounter {
         Ok(())
     }
 
-    /// The posts that have expired by `now` and were not checked before, by topic. Deleted posts are left out.
-    async fn list_uncounted(
-        &self,
-        now: UnixMs,
-    ) -> Result<BTreeMap<TopicId, Vec<ExpiringPost>>, Failure> {
-        let notices = self.ports.book.record(NOTICES).await?.unwrap_or_default();
-        let mut by_topic = BTreeMap::<_, Vec<_>>::new();
-        for post in self.ports.store.expiring_posts(UnixMs(0), now).await? {
-            let is_counted = notices
-                .get(&post.topic)
-                .is_some_and(|it| post.expires_at <= it.counted_until);
-            if !is_counted && !post.is_deleted {
-                by_topic.entry(post.topic).or_default().push(post);
-            }
-        }
-        Ok(by_topic)
-    }
-
-    /// The number of these posts that lack a member's receipt; `None` if this device wrote none of them.
-    async fn count_among(
-        &self,
-        topic: TopicId,
-        posts: &[ExpiringPost],
-    ) -> Result<Option<u64>, Failure> {
+    /// Counts those of these posts that this device wrote, and that lack a member's receipt.
+    async fn count_among(&self, topic: TopicId, posts: &[ExpiringPost]) -> Result<u64, Failure> {
         let ids = posts.iter().map(|post| post.id).collect();
         // The store returns receipts only for the events that were written on this device.
         let own = self.ports.store.receipts(topic, ids, u32::MAX).await?;
-        if own.is_empty() {
-            return Ok(None);
-        }
         let roster = self.engine.roster(topic).await?.unwrap_or_default();
         let mut others = members::members(&roster).members;
         others.retain(|member| member.author.pubkey != self.ports.identity.author());
         let unconfirmed = own
             .values()
             .filter(|receipts| !others.iter().all(|member| has_confirmed(member, receipts)));
-        Ok(Some(unconfirmed.count() as u64))
+        Ok(unconfirmed.count() as u64)
     }
 
     /// Waits until the topic runs and its mailbox has been read.

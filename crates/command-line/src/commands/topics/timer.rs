@@ -5,7 +5,7 @@ use std::time::Duration;
 use kukuri_application::views::TopicView;
 use kukuri_domain::{EntryKey, TopicRef, timer::TIMER_KEY};
 use kukuri_node::Failure;
-use kukuri_terminal::render::timer;
+use kukuri_terminal::{language::say, render::timer};
 use kukuri_wiring::Need;
 use serde_json::{Value, json};
 
@@ -21,6 +21,7 @@ pub(super) async fn run(args: &ProfileArgs, options: &TimerArgs) -> Result<(), F
     let topic: TopicRef = options.topic.parse()?;
     match options.time {
         Some(time) => set(args, &topic, time.ms(), Duration::from_secs(options.wait)).await,
+        None if options.trust_clock => trust_clock(args, &topic).await,
         None => show(args, &topic, options.dismiss).await,
     }
 }
@@ -41,6 +42,19 @@ async fn show(args: &ProfileArgs, topic: &TopicRef, dismisses: bool) -> Result<(
             [vec![timer::setting(&view)], timer::notices(&view)]
                 .concat()
                 .join("\n")
+        })
+    })
+    .await
+}
+
+async fn trust_clock(args: &ProfileArgs, topic: &TopicRef) -> Result<(), Failure> {
+    with_client(args, Need::Note, async |access, console| {
+        access.client().trust_clock(topic).await?;
+        console.answer(&json!({ "is_clock_trusted": true }), |_| {
+            say!(
+                "for a week, this device's clock decides in this topic; now send your message again",
+                "このトピックでは 1 週間、このデバイスの時計に従います。メッセージを送り直してください"
+            )
         })
     })
     .await
