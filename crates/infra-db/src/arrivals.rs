@@ -4,8 +4,8 @@
 
 use std::collections::BTreeMap;
 
-use kukuri_domain::{EventId, EventOrder, TopicId, UnixMs};
-use kukuri_ports::{StoredArrivals, next_arrival};
+use kukuri_domain::{AuthorId, EventId, EventOrder, TopicId, UnixMs};
+use kukuri_ports::{COPY_AFTER_MS, StoredArrivals, next_arrival};
 use rusqlite::{Connection, Row, params};
 
 use crate::{
@@ -27,8 +27,30 @@ const BETWEEN: &str = "
     ORDER BY arrival
     LIMIT ?4";
 
+const LAST_WRITTEN_HERE: &str = "
+    SELECT t.arrival FROM topic_events t INDEXED BY topic_events_arrival
+    CROSS JOIN own_events o
+        ON o.topic = ?1 AND o.created_at = t.created_at AND o.ms = t.ms AND o.id = t.id
+    CROSS JOIN events e ON e.id = t.id
+    WHERE t.topic = ?1 AND t.arrival > 0 AND e.author = ?2
+        AND e.received_at < t.created_at * 1000 + t.ms + ?3
+    ORDER BY t.arrival DESC
+    LIMIT 1";
+
+const NEWEST_SINCE: &str = "
+    SELECT t.id, max(t.created_at * 1000 + t.ms) FROM topic_events t INDEXED BY topic_events_arrival
+    CROSS JOIN events e ON e.id = t.id
+    WHERE t.topic = ?1 AND t.arrival >= ?3 AND e.author = ?2";
+
 #[cfg(test)]
-pub(crate) const QUERIES: &[&str] = &[LAST, SET_LAST, NUMBER, BETWEEN];
+pub(crate) const QUERIES: &[&str] = &[
+    LAST,
+    SET_LAST,
+    NUMBER,
+    BETWEEN,
+    LAST_WRITTEN_HERE,
+    NEWEST_SINCE,
+];
 
 /// Numbers new posts, which their topics have counted already.
 pub(crate) fn record(
@@ -68,6 +90,19 @@ pub(crate) fn list(
     let read = |row: &Row<'_>| Ok((number(row, 0)?, EventId(row.get(1)?)));
     let posts = sql::rows(conn, BETWEEN, values, read)?;
     Ok(StoredArrivals { posts, last })
+}
+
+/// See `Timeline::last_written`.
+pub(crate) fn find_last_written(
+    conn: &Connection,
+    topic: TopicId,
+    author: AuthorId,
+) -> rusqlite::Result<Option<EventId>> {
+    let values = params![topic.0, author.0, to_column(COPY_AFTER_MS)];
+    let since = sql::first(conn, LAST_WRITTEN_HERE, values, |row| number(row, 0))?;
+    let values = params![topic.0, author.0, to_column(since.unwrap_or(0))];
+    let id: Option<Option<[u8; 32]>> = sql::first(conn, NEWEST_SINCE, values, |row| row.get(0))?;
+    Ok(id.flatten().map(EventId))
 }
 
 fn read_last(conn: &Connection, topic: TopicId) -> rusqlite::Result<u64> {

@@ -67,7 +67,7 @@ pub use source::{
     Query, SourceError,
 };
 pub use status::{DhtView, DiscoveryView, MdnsView, RelayView, TrafficView};
-pub use store::{ARRIVALS_PER_MS, StoredArrivals, next_arrival};
+pub use store::{ARRIVALS_PER_MS, COPY_AFTER_MS, StoredArrivals, next_arrival};
 pub use store::{
     AuthorBehind, BookmarkRecord, COMPLETE_SHOWN_MAX, Commit, DATED_AHEAD_COUNTED_MAX,
     DELETED_SHOWN_MS, EDITS_DELETED_MAX, Edited, EntryPage, EntryStore, EventLog, EventStore,

@@ -36,8 +36,8 @@ pub use log::{
 pub use preferences::{BookmarkRecord, PreferenceStore, Readings, StoredBookmark};
 pub use reading::{LISTED_POSTS_MAX, LISTED_POSTS_MIN, Reading};
 pub use timeline::{
-    ARRIVALS_PER_MS, DATED_AHEAD_COUNTED_MAX, DELETED_SHOWN_MS, EDITS_DELETED_MAX, Edited,
-    ExpiringPost, InboxItem, InboxReason, LastReply, Page, REACTIONS_COUNTED_MAX,
+    ARRIVALS_PER_MS, COPY_AFTER_MS, DATED_AHEAD_COUNTED_MAX, DELETED_SHOWN_MS, EDITS_DELETED_MAX,
+    Edited, ExpiringPost, InboxItem, InboxReason, LastReply, Page, REACTIONS_COUNTED_MAX,
     REACTORS_NAMED_MAX, REPLIES_COUNTED_MAX, ReactionCount, ReplySummary, SearchHit,
     StoredArrivals, StoredPost, StoredProfile, StoredQuote, Timeline, TopicSummary, Writer,
     next_arrival,

@@ -3,7 +3,10 @@
 //! Must never choose between several that are meant.
 
 use chrono::Local;
-use kukuri_application::views::{AuthorView, PostView};
+use kukuri_application::{
+    catalogue::{Remedy, problems::NodeRemedy},
+    views::{AuthorView, PostView},
+};
 use kukuri_domain::{AuthorId, EventRef, TopicRef, words};
 use kukuri_node::{Client, Code, Failure, client::ReadQuery};
 
@@ -60,7 +63,8 @@ pub fn parse_id(text: &str) -> Result<EventRef, Failure> {
 }
 
 impl PostName {
-    /// The post that is meant; the newest one of this author, if one is given.
+    /// Finds the post that is meant. If `author` is given, `last` means their newest post, and for the user the one
+    /// that they wrote last.
     pub async fn found(
         self,
         client: &Client,
@@ -70,6 +74,11 @@ impl PostName {
         let id = match self {
             PostName::Id(id) => id,
             PostName::Last => {
+                if author == Some(client.author())
+                    && let Some(post) = find_last_own(client, topic).await?
+                {
+                    return Ok(post);
+                }
                 let query = ReadQuery {
                     author,
                     ..ReadQuery::newest(topic, 1)
@@ -85,6 +94,15 @@ impl PostName {
             }
         };
         client.find_post(topic, id).await
+    }
+}
+
+/// The post that the user wrote last. Returns `None` if the node is of an earlier release, which cannot tell.
+async fn find_last_own(client: &Client, topic: &TopicRef) -> Result<Option<PostView>, Failure> {
+    let is_older = Remedy::from(NodeRemedy::MatchVersionOrStop);
+    match client.last_own_post(topic).await {
+        Err(failure) if failure.remedy.as_deref() == Some(&is_older) => Ok(None),
+        found => found,
     }
 }
 

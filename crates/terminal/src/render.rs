@@ -58,7 +58,7 @@ pub use backups::{
 pub use browsers::{browser_offer, browsers, browsers_kept_out, browsers_removed, site_written};
 pub use checks::{check, conclusion};
 pub use clock::clock;
-pub use conversation::{deleted, deletion_limits, edited, reacted, reaction_undone};
+pub use conversation::{deleted, deleted_post, deletion_limits, edited, reacted, reaction_undone};
 pub use devices::{
     after_theft, checklist_warning, device_added, device_name, device_removed, dispute, locked_out,
     own_devices, paired, still_in,

@@ -272,7 +272,11 @@ fn slow_own_posts_are_taken_back_and_those_of_others_not() {
         let own = with_post(&scene, "a mistake");
         let error = scene.error(&["delete", "lobby", &theirs.id().to_string()], 9);
         assert_eq!(error["code"], "not_yours");
-        let said = words(&scene, &["delete", "lobby", &own[..8], "--wait", "0"]);
+        let said = scene.run(&["delete", "lobby", "last", "--wait", "0"]);
+        said.check(0, &[]);
+        let named = format!("deleted {}: a mistake", &own[..8]);
+        assert!(said.err.contains(&named), "{}", said.err);
+        let said = said.out;
         assert!(said.starts_with("stored here"), "{said}");
         assert!(
             said.contains("(NIP-09), but cannot force them to"),

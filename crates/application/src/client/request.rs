@@ -1038,6 +1038,14 @@ requests! {
     "find_post" [] FindPost { topic: TopicRef, id: EventRef } -> PostView,
     pub fn find_post = local.find_post(&topic, id, scope);
 
+    /// The post that the user wrote last in the topic, even if the clock has gone back since an earlier one. `None` if
+    /// there is none, or it is no longer shown.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`], [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
+    "last_own_post" [] LastOwnPost { topic: TopicRef } -> Option<PostView>,
+    pub fn last_own_post = local.find_last_own_post(&topic, scope);
+
     /// The posts that match a search, newest first. A post can be found as soon as it is stored.
     ///
     /// # Errors

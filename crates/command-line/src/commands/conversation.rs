@@ -278,8 +278,11 @@ pub async fn delete(args: &ProfileArgs, about: AboutPost<'_>) -> Result<(), Fail
             Some(_) => None,
             None => Some(target.client.delete(&target.topic, id).await?),
         };
+        if sent.is_some() {
+            console.remark(&render::deleted_post(&target.post));
+        }
         let (sent, delivery) = target.follow(console, sent).await;
-        let answer = json!({ "deleted": true, "changed": sent.is_some(), "sent": sent });
+        let answer = json!({ "deleted": true, "id": id, "changed": sent.is_some(), "sent": sent });
         console.answer(&with_deposit(answer, delivery), |_| {
             render::deleted(id, delivery)
         })

@@ -105,6 +105,15 @@ impl Timeline for Database {
             .await
     }
 
+    async fn last_written(
+        &self,
+        topic: TopicId,
+        author: AuthorId,
+    ) -> Result<Option<EventId>, StoreError> {
+        self.read(move |conn| arrivals::find_last_written(conn, topic, author))
+            .await
+    }
+
     async fn expiring_posts(
         &self,
         after: UnixMs,

@@ -70,6 +70,21 @@ pub trait Timeline: Send + Sync {
         limit: u32,
     ) -> Result<StoredArrivals, StoreError>;
 
+    /// The post that `author`, who is the user, wrote last in a topic, even if the clock has gone back since an earlier
+    /// one. It may be deleted or expired.
+    ///
+    /// The order of arrival tells which post this device wrote last. Posts of the user's other devices may have
+    /// arrived after that one, and among these the times decide. A post that was stored [`COPY_AFTER_MS`] or more after
+    /// its time is a copy from another topic, and also counts only by its time.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn last_written(
+        &self,
+        topic: TopicId,
+        author: AuthorId,
+    ) -> Result<Option<EventId>, StoreError>;
+
     /// The stored posts of all topics that expire later than `after` and by `until`, in any order, muted and deleted
     /// ones included.
     ///
@@ -256,6 +271,9 @@ pub struct ExpiringPost {
     /// Whether its author deleted it before that.
     pub is_deleted: bool,
 }
+
+/// The age from which an own post that is stored counts as a copy of an older one, in milliseconds.
+pub const COPY_AFTER_MS: u64 = 60_000;
 
 /// Arrival numbers for each millisecond.
 pub const ARRIVALS_PER_MS: u64 = 1_000;

@@ -123,6 +123,7 @@ impl Chat {
                 let (id, _) = with_id(name, rest)?;
                 let post = self.post_called(id, Some(self.client.author())).await?;
                 self.client.delete(&self.topic, post.event.id()).await?;
+                self.remark(&render::deleted_post(&post));
                 self.output.print(&render::deletion_limits());
             }
             "/show" => {

@@ -14,6 +14,9 @@ use kukuri_domain::{EventId, event::without_urls};
 use super::{Render, counted, gist};
 use crate::{delivery::Delivery, language::say, text};
 
+/// The width at which the text of a deleted message is cut.
+const DELETED_COLUMNS: usize = 40;
+
 /// Kinds of reactions that are named, the most frequent ones.
 const REACTIONS_NAMED_MAX: usize = 6;
 
@@ -241,6 +244,16 @@ pub fn deletion_limits() -> String {
         "約 20 分後に、このデバイスから消去します（kukuri が止まっていれば、次に動いたとき）\n\
          持っている人には削除を頼みます（NIP-09）。強制はできません\n\
          引用や転送には、本文が残ります"
+    )
+}
+
+/// Names the message that the user has just deleted, by its id and its start.
+pub fn deleted_post(post: &PostView) -> String {
+    say!(
+        "deleted {id}: {line}",
+        "{id} を削除しました: {line}",
+        id = post.event.id().short(),
+        line = text::shortened(&text::one_line(&post.line()), DELETED_COLUMNS)
     )
 }
 

@@ -362,6 +362,25 @@ async fn one_clock_that_is_ahead_stops_nobody_whose_clock_another_member_confirm
 }
 
 #[tokio::test(start_paused = true)]
+async fn the_last_own_post_is_the_one_written_after_the_clock_went_back() {
+    let hub = Hub::new();
+    let (aya, ken, clock) = family(&hub).await;
+    let last = async || {
+        let post = ken.client.last_own_post(name(FAMILY)).await.expect("read");
+        post.map(|post| post.event.id())
+    };
+    assert_eq!(last().await, None);
+    clock.set_ahead_ms(DAY.cast_signed());
+    ken.post(FAMILY, "first").await;
+    clock.set_ahead_ms(0);
+    let second = ken.post(FAMILY, "second").await;
+    settle().await;
+    aya.post(FAMILY, "hers").await;
+    settle().await;
+    assert_eq!(last().await, Some(second));
+}
+
+#[tokio::test(start_paused = true)]
 async fn merged_notes_keep_their_ends() {
     let aya = Device::new(&Hub::new(), "Aya", None).await;
     aya.talk(&aya).await;

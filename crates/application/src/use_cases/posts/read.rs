@@ -174,6 +174,23 @@ impl Local {
         Ok(post)
     }
 
+    /// Finds the post that the user wrote last in a topic. Returns `None` if there is none, or it is no longer shown.
+    pub(crate) async fn find_last_own_post(
+        &self,
+        topic: &TopicRef,
+        scope: Scope,
+    ) -> Result<Option<PostView>, Failure> {
+        // Only a node migrates the database, and an old schema has no order of arrival.
+        self.node()?;
+        let stored = self.stored();
+        let id = stored.find_readable(topic).await?.id;
+        let last = stored.store.last_written(id, stored.profile.author).await?;
+        Ok(self
+            .get_posts(topic, Vec::from_iter(last), scope)
+            .await?
+            .pop())
+    }
+
     /// Lists the unread posts that arrived after a newer one had been read.
     pub(crate) async fn list_late_posts(
         &self,

@@ -32,6 +32,7 @@ where
     posts_are_paged_also_by_author(&*make().await).await;
     only_posts_are_shown(&*make().await).await;
     posts_are_numbered_as_they_arrive(&*make().await).await;
+    the_last_written_post_does_not_depend_on_the_clock(&*make().await).await;
     words_of_every_script_are_found(&*make().await).await;
     a_search_is_newest_first_and_pages(&*make().await).await;
     a_search_sees_its_topics_only(&*make().await).await;
@@ -84,6 +85,38 @@ async fn posts_are_numbered_as_they_arrive(store: &impl EventStore) {
     let back = read(TOPIC, all.last, 9).await;
     assert_eq!(back.posts, [(back.last, late.id())]);
     assert_eq!(read(OTHER, 0, 9).await.posts, []);
+}
+
+async fn the_last_written_post_does_not_depend_on_the_clock(store: &impl EventStore) {
+    let last = async || {
+        store
+            .last_written(TOPIC, author(1))
+            .await
+            .expect("a working store")
+    };
+    let other = post(2, "of somebody else", 0);
+    put(store, TOPIC, std::slice::from_ref(&other), Origin::Peer).await;
+    assert_eq!(last().await, None);
+    let now = store.get(TOPIC, vec![other.id()]).await.expect("get")[0].received_at;
+    let write = async |text, minutes: i64, origin| {
+        let post = event(
+            1,
+            text,
+            UnixMs(now.0.saturating_add_signed(minutes * 60_000)),
+        );
+        put(store, TOPIC, std::slice::from_ref(&post), origin).await;
+        Some(post.id())
+    };
+
+    let ahead = write("before the clock went back", 9, Origin::Local).await;
+    assert_eq!(last().await, ahead);
+    let after = write("after that", 1, Origin::Local).await;
+    assert_eq!(last().await, after);
+    write("an old one of another device", -30, Origin::Peer).await;
+    write("a copy of an old one", -20, Origin::Local).await;
+    assert_eq!(last().await, after);
+    let phone = write("a new one of another device", 2, Origin::Peer).await;
+    assert_eq!(last().await, phone);
 }
 
 /// The texts of a page.

@@ -76,6 +76,27 @@ impl Timeline for MemoryStore {
         })
     }
 
+    async fn last_written(
+        &self,
+        topic: TopicId,
+        author: AuthorId,
+    ) -> Result<Option<EventId>, StoreError> {
+        self.read(topic, |t| {
+            let posts = t.rows.values();
+            let posts = posts.filter(|row| row.arrival > 0 && row.event.author() == author);
+            let written_here = posts.clone().filter(|row| {
+                row.own.is_some()
+                    && row.received_at.0 < row.event.order().at().0 + crate::COPY_AFTER_MS
+            });
+            let since = written_here.map(|row| row.arrival).max().unwrap_or(0);
+            let later = posts.filter(|row| row.arrival >= since);
+            later
+                .map(|row| row.event.order())
+                .max()
+                .map(|order| order.id)
+        })
+    }
+
     async fn expiring_posts(
         &self,
         after: UnixMs,
