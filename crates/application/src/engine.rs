@@ -414,8 +414,7 @@ impl Engine {
         }
         // The two `None`s say that this is neither a private topic nor a circle topic.
         let begun = self.begin(ports.clone(), keys, link, is_looked_at, None, None);
-        // Box the large future, because the caller's stack may be small.
-        let handle = Box::pin(begun).await?;
+        let handle = begun.await?;
         self.begin_circle(&handle, is_looked_at).await?;
         Ok(handle)
     }
@@ -424,7 +423,7 @@ impl Engine {
     ///
     /// The caller passes a `group` for a private topic, and a `keeper` for a circle topic. `is_looked_at` says that the
     /// topic is in use now, so that it searches for members more often.
-    async fn begin(
+    fn begin(
         &self,
         ports: Ports,
         keys: Arc<TopicKeys>,
@@ -432,97 +431,99 @@ impl Engine {
         is_looked_at: bool,
         group: Option<(Group, GroupLink)>,
         keeper: Option<Arc<Keeper>>,
-    ) -> Result<TopicHandle, JoinError> {
-        let (group, group_link) = group.unzip();
-        let is_recorded = group.as_ref().is_none_or(Group::is_recorded);
-        let seed = self.inner.settings.seed.unwrap_or_else(rand::random);
-        let cancel = self.inner.cancel.child_token();
-        let newest = ports.store.newest(keys.id, NEWEST, None).await?;
-        let last_own_at = latest_own_post(&ports, &newest);
-        // Load the muted authors and people's names when the first topic starts. Once is enough: no other process
-        // writes to the store while a node runs, so every later change passes through the audience.
-        let load = async || {
-            let names = ports.store.names(NAMES_MAX).await?;
-            let audience = &self.inner.audience;
-            let own = ports.identity.author();
-            audience.load(ports.store.muted().await?, names);
-            let told = ports.store.profile(own).await?;
-            audience.set_name(own, told.as_ref().and_then(|told| told.profile.name()));
-            Ok::<_, StoreError>(())
-        };
-        self.inner.has_audience.get_or_try_init(load).await?;
-        // The horizon is the time before which this device has dropped the topic's events to stay within its quota.
-        let horizon = ports.store.horizon(keys.id).await?;
-        // Anybody can write in a public topic, so the store limits what it accepts there. A topic is *full* when its
-        // key-value entries and profiles have reached that limit. A circle topic or a private topic is never full.
-        let limits = Limits {
-            least_bytes: self.inner.settings.limit_bytes_least,
-            can_be_full: keeper.is_none(),
-        };
-        let is_full = if group.is_none() {
-            ports.store.set_limits(keys.id, limits).await?
-        } else {
-            watch::channel(false).1
-        };
-        let mut discovery = self.inner.settings.discovery.clone();
-        if group.is_some() {
-            // In a private topic, the source `Known` names the devices in the membership log. The topic depends on it,
-            // so it is on whatever the settings say.
-            discovery.sources.insert(SourceKind::Known);
-        }
-        let (actor, handle) = Actor::new(
-            ports.clone(),
-            discovery,
-            Setup {
-                keys: keys.clone(),
-                link,
-                horizon,
-                is_full,
-                schedule: self.inner.schedule.clone(),
-                is_looked_at,
-                seed,
-                last_own_at,
-                local_entries: self.inner.local.clone(),
-                attempts: self.attempts(),
-                reserve: self.reserve().filter(|_| group_link.is_none()).cloned(),
-                group: group_link,
-                keeper,
-            },
-            self.inner.audience.clone(),
-        );
-        let group = group.map(|group| (group, self.inner.presence.clone()));
-        let shared = Arc::new(handle.clone());
-        // If this is a circle topic, link its plain topic to it.
-        if handle.keeper().is_some() {
-            handle
-                .plain_topic()
-                .set_circle_topic(Arc::downgrade(&shared));
-        }
-        let running = Box::pin(run(actor, shared, group, cancel.clone()));
-        let span = error_span!(parent: None, "topic", id = %keys.id.short());
-        // The task starts under the lock, so that a subscriber who gets its first event can look the topic up.
-        self.lock_topics().insert(
-            keys.id,
-            Joined {
-                handle: handle.clone(),
-                cancel,
-                task: tokio::spawn(running.instrument(span)),
-            },
-        );
-        if handle.keeper().is_some() {
-            // A circle topic is not shown as a topic of its own, so the steps below are left to its plain topic.
-            return Ok(handle);
-        }
-        // A private topic that the book does not list yet sends this event later, when its first change is stored.
-        if is_recorded {
-            self.inner.audience.notify(&keys, &TopicEvent::TopicJoined);
-        }
-        self.take_invites(&handle, &newest).await?;
-        // A private topic publishes the user's profile later, once this device is a member (`introduce_when_in`).
-        if handle.group().is_none() {
-            introduce(&handle).await?;
-        }
-        Ok(handle)
+    ) -> BoxFuture<'_, Result<TopicHandle, JoinError>> {
+        Box::pin(async move {
+            let (group, group_link) = group.unzip();
+            let is_recorded = group.as_ref().is_none_or(Group::is_recorded);
+            let seed = self.inner.settings.seed.unwrap_or_else(rand::random);
+            let cancel = self.inner.cancel.child_token();
+            let newest = ports.store.newest(keys.id, NEWEST, None).await?;
+            let last_own_at = latest_own_post(&ports, &newest);
+            // Load the muted authors and people's names when the first topic starts. Once is enough: no other process
+            // writes to the store while a node runs, so every later change passes through the audience.
+            let load = async || {
+                let names = ports.store.names(NAMES_MAX).await?;
+                let audience = &self.inner.audience;
+                let own = ports.identity.author();
+                audience.load(ports.store.muted().await?, names);
+                let told = ports.store.profile(own).await?;
+                audience.set_name(own, told.as_ref().and_then(|told| told.profile.name()));
+                Ok::<_, StoreError>(())
+            };
+            self.inner.has_audience.get_or_try_init(load).await?;
+            // The horizon is the time before which this device has dropped the topic's events to stay within its quota.
+            let horizon = ports.store.horizon(keys.id).await?;
+            // Anybody can write in a public topic, so the store limits what it accepts there. A topic is *full* when its
+            // key-value entries and profiles have reached that limit. A circle topic or a private topic is never full.
+            let limits = Limits {
+                least_bytes: self.inner.settings.limit_bytes_least,
+                can_be_full: keeper.is_none(),
+            };
+            let is_full = if group.is_none() {
+                ports.store.set_limits(keys.id, limits).await?
+            } else {
+                watch::channel(false).1
+            };
+            let mut discovery = self.inner.settings.discovery.clone();
+            if group.is_some() {
+                // In a private topic, the source `Known` names the devices in the membership log. The topic depends on it,
+                // so it is on whatever the settings say.
+                discovery.sources.insert(SourceKind::Known);
+            }
+            let (actor, handle) = Actor::new(
+                ports.clone(),
+                discovery,
+                Setup {
+                    keys: keys.clone(),
+                    link,
+                    horizon,
+                    is_full,
+                    schedule: self.inner.schedule.clone(),
+                    is_looked_at,
+                    seed,
+                    last_own_at,
+                    local_entries: self.inner.local.clone(),
+                    attempts: self.attempts(),
+                    reserve: self.reserve().filter(|_| group_link.is_none()).cloned(),
+                    group: group_link,
+                    keeper,
+                },
+                self.inner.audience.clone(),
+            );
+            let group = group.map(|group| (group, self.inner.presence.clone()));
+            let shared = Arc::new(handle.clone());
+            // If this is a circle topic, link its plain topic to it.
+            if handle.keeper().is_some() {
+                handle
+                    .plain_topic()
+                    .set_circle_topic(Arc::downgrade(&shared));
+            }
+            let running = run(actor, shared, group, cancel.clone());
+            let span = error_span!(parent: None, "topic", id = %keys.id.short());
+            // The task starts under the lock, so that a subscriber who gets its first event can look the topic up.
+            self.lock_topics().insert(
+                keys.id,
+                Joined {
+                    handle: handle.clone(),
+                    cancel,
+                    task: tokio::spawn(running.instrument(span)),
+                },
+            );
+            if handle.keeper().is_some() {
+                // A circle topic is not shown as a topic of its own, so the steps below are left to its plain topic.
+                return Ok(handle);
+            }
+            // A private topic that the book does not list yet sends this event later, when its first change is stored.
+            if is_recorded {
+                self.inner.audience.notify(&keys, &TopicEvent::TopicJoined);
+            }
+            self.take_invites(&handle, &newest).await?;
+            // A private topic publishes the user's profile later, once this device is a member (`introduce_when_in`).
+            if handle.group().is_none() {
+                introduce(&handle).await?;
+            }
+            Ok(handle)
+        })
     }
 
     /// Processes the invites and the requests for new member keys among a topic's newest events, unless that was done.
@@ -544,7 +545,7 @@ impl Engine {
                 topic.keys(),
                 event,
             );
-            if let Some(news) = Box::pin(taking).await? {
+            if let Some(news) = taking.await? {
                 topic.announce(news);
             }
         }
@@ -729,40 +730,42 @@ impl Drop for Inner {
 
 /// Runs a topic's actor and the tasks beside it, until `cancel` fires. The membership of a private topic ends after the
 /// actor, because the session needs it to know who may write.
-async fn run(
+fn run(
     actor: Actor,
     handle: Arc<TopicHandle>,
     group: Option<(Group, Arc<PresenceBoard>)>,
     cancel: CancellationToken,
-) {
-    let over = CancellationToken::new();
-    let mut tasks = JoinSet::new();
-    if let Some(keeper) = handle.keeper().cloned() {
-        let handle = handle.clone();
-        let over = over.clone();
-        let keeping = async move {
-            over.run_until_cancelled(keeper.run(handle)).await;
-        };
-        tasks.spawn(keeping.in_current_span());
-    }
-    if let Some((group, presence)) = group {
-        let handle = (*handle).clone();
-        let membership = Box::pin(group.run(handle.clone(), presence, over.clone()));
-        tasks.spawn(membership.instrument(error_span!("membership")));
-        let over = over.clone();
-        let introduction = async move {
-            over.run_until_cancelled(private::introduce_when_in(handle))
-                .await;
-        };
-        tasks.spawn(introduction.in_current_span());
-    }
-    actor.run(cancel).await;
-    over.cancel();
-    while let Some(ended) = tasks.join_next().await {
-        if let Err(error) = ended {
-            tracing::error!(%error, "the membership or the keeper of a topic failed");
+) -> BoxFuture<'static, ()> {
+    Box::pin(async move {
+        let over = CancellationToken::new();
+        let mut tasks = JoinSet::new();
+        if let Some(keeper) = handle.keeper().cloned() {
+            let handle = handle.clone();
+            let over = over.clone();
+            let keeping = async move {
+                over.run_until_cancelled(keeper.run(handle)).await;
+            };
+            tasks.spawn(keeping.in_current_span());
         }
-    }
+        if let Some((group, presence)) = group {
+            let handle = (*handle).clone();
+            let membership = group.run(handle.clone(), presence, over.clone());
+            tasks.spawn(membership.instrument(error_span!("membership")));
+            let over = over.clone();
+            let introduction = async move {
+                over.run_until_cancelled(private::introduce_when_in(handle))
+                    .await;
+            };
+            tasks.spawn(introduction.in_current_span());
+        }
+        actor.run(cancel).await;
+        over.cancel();
+        while let Some(ended) = tasks.join_next().await {
+            if let Err(error) = ended {
+                tracing::error!(%error, "the membership or the keeper of a topic failed");
+            }
+        }
+    })
 }
 
 /// Publishes the user's profile in a topic, if they have a name and the topic does not have that profile yet.

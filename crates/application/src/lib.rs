@@ -14,6 +14,9 @@
 //! This crate must never depend on an adapter, so it has no SQL, QUIC, file access or keyring. No use case may show,
 //! send or acknowledge an event before the store has committed it.
 
+// See "The stack" in `docs/architecture.md`.
+#![warn(clippy::large_futures)]
+
 pub mod catalogue;
 pub mod client;
 pub mod engine;

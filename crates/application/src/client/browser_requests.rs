@@ -171,7 +171,7 @@ impl Client {
                         .post_once_with_timer(key, &topic, &text, reply_to, files, timer_ms)
                         .await;
                 }
-                (_, request) => Box::pin(self.call_recording(browser, request)),
+                (_, request) => self.call_recording(browser, request),
             };
             match key {
                 Some(key) => self.sessions()?.once(key, work).await,
@@ -248,7 +248,7 @@ impl Client {
         let span = error_span!("request", method = %request.method());
         Ok(match request {
             Request::MailboxAdd { topic, relays } => {
-                let adding = Box::pin(node()?.add_relays(&topic, &relays, by));
+                let adding = node()?.add_relays(&topic, &relays, by);
                 json!(adding.instrument(span).await?)
             }
             Request::MailboxAnswer {
@@ -256,15 +256,15 @@ impl Client {
                 accept,
                 relays,
             } => {
-                let answering = Box::pin(node()?.answer_proposal(&topic, accept, &relays, by));
+                let answering = node()?.answer_proposal(&topic, accept, &relays, by);
                 json!(answering.instrument(span).await?)
             }
             Request::MailboxDrop { topic, relays } => {
-                let dropping = Box::pin(node()?.drop_relays(&topic, &relays, by));
+                let dropping = node()?.drop_relays(&topic, &relays, by);
                 json!(dropping.instrument(span).await?)
             }
             Request::MailboxReplace { topic } => {
-                let replacing = Box::pin(node()?.replace_relays(&topic, by));
+                let replacing = node()?.replace_relays(&topic, by);
                 json!(replacing.instrument(span).await?)
             }
             // Writing this key directly would propose relays to the members, without a record that this browser did it.

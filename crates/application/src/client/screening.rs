@@ -74,7 +74,7 @@ pub(super) fn screened<'a, T: Screened + Send + 'a>(
     };
     Box::pin(async move {
         // Load the roles first, so that this cannot fail after the request has written something.
-        let circles = Box::pin(load_circles(stored, topic.as_ref())).await?;
+        let circles = load_circles(stored, topic.as_ref()).await?;
         let mut answer = answer.await?;
         let screen = Screen {
             me: stored.profile.author,

@@ -92,7 +92,7 @@ impl Engine {
         let keys = Arc::new(TopicKeys::of_circle(name.clone(), founder));
         let link = ports.network.join(keys.clone()).await?;
         let begun = self.begin(ports.clone(), keys, link, is_looked_at, None, Some(keeper));
-        Box::pin(begun).await.map(drop)
+        begun.await.map(drop)
     }
 
     /// Ends the circle topic of a plain topic, if one runs.

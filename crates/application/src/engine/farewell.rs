@@ -11,6 +11,7 @@ use std::{
     sync::{MutexGuard, PoisonError},
 };
 
+use futures_util::future::BoxFuture;
 use kukuri_domain::{SignedEvent, TopicId};
 use kukuri_protocol::membership::{Command, Membership};
 use tokio::{sync::mpsc, task::JoinHandle};
@@ -50,40 +51,42 @@ impl Engine {
     ///
     /// The background task ends when one member has accepted the leave, or when the members keep refusing it. This does
     /// nothing for a topic that is joined, or whose members know everything already.
-    pub(super) async fn resume_farewell(&self, id: TopicId) -> Result<(), StoreError> {
-        self.end_farewell(id).await;
-        if self.inner.cancel.is_cancelled() || self.stopped(id).await?.is_none() {
-            return Ok(());
-        }
-        let book = &self.inner.ports.book;
-        let Some(stored) = book.group(id).await? else {
-            return Ok(());
-        };
-        let group = stored.group;
-        let is_due = is_leave_due(&stored.records);
-        let (membership, statements) = self.membership_of(stored)?;
-        if !is_due && !membership.is_telling() {
-            return Ok(());
-        }
-        let hidden = self.run_hidden(membership, statements);
-        let mut is_written = false;
-        if is_due {
-            let left = hidden.group.command(Command::Leave).await;
-            // After a failure the membership tries again, and so does the next start of the node.
-            let left =
-                left.inspect_err(|error| tracing::warn!(%error, "a leave is not written yet"));
-            is_written = left.is_ok();
-        }
-        hidden.group.end_when_told().await;
-        {
-            let mut farewells = self.lock_farewells();
-            farewells.retain(|_, farewell| !farewell.task.is_finished());
-            farewells.insert(id, hidden);
-        }
-        if is_written {
-            book.change_group(stopped::leave_done(group)).await?;
-        }
-        Ok(())
+    pub(super) fn resume_farewell(&self, id: TopicId) -> BoxFuture<'_, Result<(), StoreError>> {
+        Box::pin(async move {
+            self.end_farewell(id).await;
+            if self.inner.cancel.is_cancelled() || self.stopped(id).await?.is_none() {
+                return Ok(());
+            }
+            let book = &self.inner.ports.book;
+            let Some(stored) = book.group(id).await? else {
+                return Ok(());
+            };
+            let group = stored.group;
+            let is_due = is_leave_due(&stored.records);
+            let (membership, statements) = self.membership_of(stored)?;
+            if !is_due && !membership.is_telling() {
+                return Ok(());
+            }
+            let hidden = self.run_hidden(membership, statements);
+            let mut is_written = false;
+            if is_due {
+                let left = hidden.group.command(Command::Leave).await;
+                // After a failure the membership tries again, and so does the next start of the node.
+                let left =
+                    left.inspect_err(|error| tracing::warn!(%error, "a leave is not written yet"));
+                is_written = left.is_ok();
+            }
+            hidden.group.end_when_told().await;
+            {
+                let mut farewells = self.lock_farewells();
+                farewells.retain(|_, farewell| !farewell.task.is_finished());
+                farewells.insert(id, hidden);
+            }
+            if is_written {
+                book.change_group(stopped::leave_done(group)).await?;
+            }
+            Ok(())
+        })
     }
 
     /// Ends the hidden membership, so that the caller can start the topic again. Returns why the topic was stopped.
@@ -121,7 +124,7 @@ impl Engine {
         Hidden {
             group: ends.link.handle,
             told: ends.link.told,
-            task: tokio::spawn(Box::pin(group.run_hidden(cancel.clone())).instrument(span)),
+            task: tokio::spawn(group.run_hidden(cancel.clone()).instrument(span)),
             cancel,
         }
     }

@@ -29,7 +29,7 @@ use std::{
     time::Duration,
 };
 
-use futures_util::StreamExt as _;
+use futures_util::{StreamExt as _, future::BoxFuture};
 use kukuri_domain::{
     AuthorId, EventId, PeerId, SignedEvent, TopicId, TopicKeys, UnixMs, VerifiedEvent,
     peer::{PeerSpec, SourceKind},
@@ -237,55 +237,62 @@ impl Group {
     }
 
     /// Runs the membership, the epochs and the presence until `over` is cancelled.
-    pub(super) async fn run(
+    pub(super) fn run(
         self,
         topic: TopicHandle,
         board: Arc<PresenceBoard>,
         over: CancellationToken,
-    ) {
-        let Self {
-            actor,
-            epochs,
-            presence,
-        } = self;
-        // Keep the epochs running until the end, so that the last messages of the membership and the presence can still
-        // be sent.
-        let _keeps_epochs = actor.following.clone();
-        let mut following = TaskSet::new();
-        let followed = CancellationToken::new();
-        following.spawn(
-            epochs
-                .run(followed.clone())
-                .instrument(error_span!("epochs")),
-        );
-        let mut presences = TaskSet::new();
-        let ending = over.child_token();
-        // The topic that the user's own devices share has no other person in it, so it needs no presence.
-        if !topic.keys.is_of_devices() {
-            let presence = PresenceActor::new(actor.ports.clone(), topic.keys.id, board, presence);
-            presences.spawn(
-                presence
-                    .run(ending.clone())
-                    .instrument(error_span!("presence")),
+    ) -> BoxFuture<'static, ()> {
+        Box::pin(async move {
+            let Self {
+                actor,
+                epochs,
+                presence,
+            } = self;
+            // Keep the epochs running until the end, so that the last messages of the membership and the presence can still
+            // be sent.
+            let _keeps_epochs = actor.following.clone();
+            let mut following = TaskSet::new();
+            let followed = CancellationToken::new();
+            following.spawn(
+                epochs
+                    .run(followed.clone())
+                    .instrument(error_span!("epochs")),
             );
-        }
-        actor.run(Some(topic), over).await;
-        ending.cancel();
-        if let Some(Err(error)) = presences.join_next().await {
-            tracing::error!(%error, "the presence of a private topic failed");
-        }
-        followed.cancel();
-        while let Some(ended) = following.join_next().await {
-            if let Err(error) = ended {
-                tracing::error!(%error, "the network of a private topic failed");
+            let mut presences = TaskSet::new();
+            let ending = over.child_token();
+            // The topic that the user's own devices share has no other person in it, so it needs no presence.
+            if !topic.keys.is_of_devices() {
+                let presence =
+                    PresenceActor::new(actor.ports.clone(), topic.keys.id, board, presence);
+                presences.spawn(
+                    presence
+                        .run(ending.clone())
+                        .instrument(error_span!("presence")),
+                );
             }
-        }
+            actor.run(Some(topic), over).await;
+            ending.cancel();
+            if let Some(Err(error)) = presences.join_next().await {
+                tracing::error!(%error, "the presence of a private topic failed");
+            }
+            followed.cancel();
+            while let Some(ended) = following.join_next().await {
+                if let Err(error) = ended {
+                    tracing::error!(%error, "the network of a private topic failed");
+                }
+            }
+        })
     }
 
     /// Runs only the membership, for a topic that is not joined, for example to tell the members that the user has
     /// left. It starts with the first request, talks to single devices directly and joins no gossip topic.
-    pub(super) async fn run_hidden(self, over: CancellationToken) {
-        self.actor.run(None, over).await;
+    pub(super) fn run_hidden(self, over: CancellationToken) -> BoxFuture<'static, ()> {
+        Box::pin(async move {
+            // Take the whole group along. Its other parts hold the ends of the actor's channels.
+            let group = self;
+            group.actor.run(None, over).await;
+        })
     }
 }
 

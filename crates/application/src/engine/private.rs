@@ -14,6 +14,7 @@ use std::{
     sync::Arc,
 };
 
+use futures_util::future::BoxFuture;
 use kukuri_domain::{
     DeviceId, Epoch, SignedEvent, TopicId, TopicKeys, TopicName, VerifiedEvent,
     peer::SourceKind,
@@ -217,9 +218,8 @@ impl Engine {
             let handle = begun.await?;
             command(&handle, by).await?;
             Ok::<_, PrivateError>(handle)
-        };
-        // Box the large future, because the caller's stack may be small.
-        let entered = Box::pin(entered).await;
+        }
+        .await;
         if entered.is_err()
             && let Err(error) = self.take_back_entering(group, stopped).await
         {
@@ -350,37 +350,38 @@ impl Engine {
 
     /// Starts the membership and the actor of a private topic. `statements` is its stored log. `joined` is the row to
     /// add to the topic book with the first change, or `None` if the book lists the topic already.
-    async fn begin_private(
+    fn begin_private(
         &self,
         mut membership: Membership,
         statements: Vec<SignedEvent>,
         name: TopicName,
         joined: Option<JoinedTopic>,
         is_looked_at: bool,
-    ) -> Result<TopicHandle, JoinError> {
-        if self.inner.cancel.is_cancelled() {
-            return Err(JoinError::Stopping);
-        }
-        membership.rotate_after(self.inner.settings.rotate_days);
-        let keys = Arc::new(TopicKeys::without_epoch(name, membership.group()));
-        self.inner.audience.rename_topic(keys.id, None);
-        let ports = self.inner.ports.clone();
-        let schedule = self.inner.schedule.clone();
-        let (group, ends) = Group::new(membership, ports.clone(), schedule, statements, joined);
-        // Give the actor a network that always uses the topic's present secret, and let it find members among the
-        // devices in the membership log instead of the remembered peers.
-        let mut sources = ports.sources;
-        sources.retain(|source| source.kind() != SourceKind::Known);
-        sources.push(ends.members);
-        let ports = Ports {
-            network: ends.network,
-            sources,
-            ..ports
-        };
-        let group = Some((group, ends.link));
-        // Box the large future, because the caller's stack may be small.
-        let begun = self.begin(ports, keys, ends.events, is_looked_at, group, None);
-        Box::pin(begun).await
+    ) -> BoxFuture<'_, Result<TopicHandle, JoinError>> {
+        Box::pin(async move {
+            if self.inner.cancel.is_cancelled() {
+                return Err(JoinError::Stopping);
+            }
+            membership.rotate_after(self.inner.settings.rotate_days);
+            let keys = Arc::new(TopicKeys::without_epoch(name, membership.group()));
+            self.inner.audience.rename_topic(keys.id, None);
+            let ports = self.inner.ports.clone();
+            let schedule = self.inner.schedule.clone();
+            let (group, ends) = Group::new(membership, ports.clone(), schedule, statements, joined);
+            // Give the actor a network that always uses the topic's present secret, and let it find members among the
+            // devices in the membership log instead of the remembered peers.
+            let mut sources = ports.sources;
+            sources.retain(|source| source.kind() != SourceKind::Known);
+            sources.push(ends.members);
+            let ports = Ports {
+                network: ends.network,
+                sources,
+                ..ports
+            };
+            let group = Some((group, ends.link));
+            let begun = self.begin(ports, keys, ends.events, is_looked_at, group, None);
+            begun.await
+        })
     }
 
     /// Stops a topic whose founding failed, and erases it. The membership retries a failed write, so the topic may have

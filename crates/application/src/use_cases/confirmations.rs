@@ -91,7 +91,7 @@ impl Confirmations {
                 None => self.posted.notified().await,
             }
             for (topic, round) in self.take_due() {
-                match Box::pin(self.ask(topic, round.number)).await {
+                match self.ask(topic, round.number).await {
                     Ok(true) => self.schedule(topic, round.number.saturating_add(1)),
                     Ok(false) => {}
                     Err(failure) => {

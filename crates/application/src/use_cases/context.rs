@@ -339,10 +339,8 @@ impl Stored {
     }
 }
 
-/// Runs `work` in a task of its own, so that it starts with an empty stack. The task is aborted if the returned future
-/// is dropped.
-///
-/// Founding or joining a topic needs more stack than is left deep inside a request from the control socket.
+/// Runs `work` in a task of its own, which is aborted if the returned future is dropped. Founding or joining a topic
+/// takes much of a stack, and the caller may have used much of its own already.
 pub(crate) fn apart<T: Send + 'static>(
     work: impl Future<Output = Result<T, Failure>> + Send + 'static,
 ) -> impl Future<Output = Result<T, Failure>> + Send {

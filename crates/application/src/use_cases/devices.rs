@@ -49,6 +49,7 @@ mod topics;
 
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
+use futures_util::future::BoxFuture;
 use kukuri_domain::{DeviceId, EventId, TopicId, TopicKeys, TopicName};
 use tokio::{
     sync::{Mutex, Notify},
@@ -267,32 +268,36 @@ impl Devices {
 
     /// Updates the devices' access to the private topics, and then the shared state. Returns `false` if something needs
     /// a retry.
-    async fn sync_once(&self) -> Result<bool, Failure> {
-        let _one_at_a_time = self.syncing.lock().await;
-        if self.engine.topics_with(TopicKeys::is_of_devices).is_empty()
-            && self.record().await?.removed.is_empty()
-        {
-            return Ok(true);
-        }
-        let mut reviewed = self.update_places(&BTreeSet::new()).await?;
-        // A doubt is a statement that may remove a device, or may only be a part of leaving a topic. Ask other members
-        // for the rest of the membership log, and decide again.
-        if !reviewed.doubts.is_empty() {
-            let compared = self.resolve(&reviewed.doubts, &reviewed.others).await?;
-            reviewed = self.update_places(&compared).await?;
-        }
-        // A thief can write to a closed devices' topic, so copy the preferences out of it once, and stop reading it.
-        for (id, topic) in &reviewed.record.topics {
-            if topic.status() == Status::Closed && !topic.has_copied_preferences {
-                self.preferences.keep_locally(*id).await?;
-                self.update(|record| record.topic_mut(*id).has_copied_preferences = true)
-                    .await?;
+    fn sync_once(&self) -> BoxFuture<'_, Result<bool, Failure>> {
+        Box::pin(async move {
+            let _one_at_a_time = self.syncing.lock().await;
+            if self.engine.topics_with(TopicKeys::is_of_devices).is_empty()
+                && self.record().await?.removed.is_empty()
+            {
+                return Ok(true);
             }
-        }
-        match reviewed.open {
-            Some((shared, entries)) => self.sync_entries(&reviewed.record, &shared, entries).await,
-            None => Ok(reviewed.doubts.is_empty()),
-        }
+            let mut reviewed = self.update_places(&BTreeSet::new()).await?;
+            // A doubt is a statement that may remove a device, or may only be a part of leaving a topic. Ask other members
+            // for the rest of the membership log, and decide again.
+            if !reviewed.doubts.is_empty() {
+                let compared = self.resolve(&reviewed.doubts, &reviewed.others).await?;
+                reviewed = self.update_places(&compared).await?;
+            }
+            // A thief can write to a closed devices' topic, so copy the preferences out of it once, and stop reading it.
+            for (id, topic) in &reviewed.record.topics {
+                if topic.status() == Status::Closed && !topic.has_copied_preferences {
+                    self.preferences.keep_locally(*id).await?;
+                    self.update(|record| record.topic_mut(*id).has_copied_preferences = true)
+                        .await?;
+                }
+            }
+            match reviewed.open {
+                Some((shared, entries)) => {
+                    self.sync_entries(&reviewed.record, &shared, entries).await
+                }
+                None => Ok(reviewed.doubts.is_empty()),
+            }
+        })
     }
 
     /// Applies the changes of other devices and publishes the local ones. Returns `false` if something needs a retry.
@@ -377,7 +382,7 @@ impl Devices {
         }
         // The remaining state is not made of items. Each kind has a merge rule of its own.
         self.apply_names(names).await?;
-        Box::pin(self.preferences.merge_founders(&shared.topic)).await?;
+        self.preferences.merge_founders(&shared.topic).await?;
         writes.extend(self.merge_readings(&entries, shared).await?);
         writes.extend(self.merge_bookmarks(&entries.bookmarks, shared).await?);
         writes.extend(self.merge_declined(&entries.declined).await?);

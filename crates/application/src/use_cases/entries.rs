@@ -164,7 +164,7 @@ impl Running {
             // The timer for disappearing messages is an entry too. A direct message (`talk`) may get one only once both
             // people have joined. Until then its messages travel through another topic, where they would not disappear.
             // The user's notes, a direct message with themselves, need not wait.
-            let talk = Box::pin(self.build_topic_view(&handle)).await?.talk;
+            let talk = self.build_topic_view(&handle).await?.talk;
             let me = self.stored.profile.author;
             if talk.is_some_and(|talk| talk.with.pubkey != me && talk.has_come != Some(true)) {
                 return Err(PostProblem::TimerNeedsOpenTalk.into());
@@ -174,7 +174,7 @@ impl Running {
         let posted = handle.write_entries(writes).await?;
         // A deleted value may have been a file. Remove the files that no event refers to any more.
         if let Some(files) = self.files.as_ref().filter(|_| has_deletion) {
-            Box::pin(files.release(handle.keys().id)).await;
+            files.release(handle.keys().id).await;
         }
         Ok(self.build_entry_views(&handle, posted))
     }
@@ -204,7 +204,10 @@ impl Running {
             };
             Ok(handle.write_holding(vec![write], files.first()).await?)
         };
-        let posted = Box::pin(self.files()?.attach_value(handle.keys().id, path, write)).await?;
+        let posted = self
+            .files()?
+            .attach_value(handle.keys().id, path, write)
+            .await?;
         let mut views = self.build_entry_views(handle, posted);
         self.stored
             .add_entry_files(Some(self), handle.keys().id, &mut views)

@@ -83,15 +83,15 @@ impl Eraser {
         let mut entries_due_at = Instant::now();
         // This is an endless loop, because only a simulation switches the safeguard off.
         while Safeguard::EraseEnded.is_on() {
-            let round = log_failure(Box::pin(self.erase_messages()).await);
+            let round = log_failure(self.erase_messages().await);
             if round == Some(Round::Unfinished) {
                 continue;
             }
             if round == Some(Round::Done) && changed.notified().now_or_never().is_some() {
-                log_failure(Box::pin(self.delete_stray_edits()).await);
+                log_failure(self.delete_stray_edits().await);
             }
             if entries_due_at <= Instant::now() {
-                log_failure(Box::pin(self.erase_entries()).await);
+                log_failure(self.erase_entries().await);
                 entries_due_at = Instant::now() + ENTRIES_PERIOD;
             }
             // Do not wait for the whole period if a second clock has just agreed, or an awaited topic has started.
@@ -109,12 +109,12 @@ impl Eraser {
         let agreed_now = self.agreed_now();
         if let Some(now) = agreed_now {
             // Only log a failure: a count that cannot be stored must not keep posts on the disk.
-            log_failure(Box::pin(self.unconfirmed.count_until(now)).await);
+            log_failure(self.unconfirmed.count_until(now).await);
         }
         let began = Instant::now();
         let store = &self.ports.store;
         let deleters = store.list_deleters().await?;
-        let Some(robbed) = Box::pin(self.recovery.find_robbed(deleters)).await? else {
+        let Some(robbed) = self.recovery.find_robbed(deleters).await? else {
             return Ok(Round::TooEarly);
         };
         for (topic, author) in robbed {
@@ -128,7 +128,7 @@ impl Eraser {
                 break Round::Done;
             }
             named.extend(erased.files);
-            Box::pin(self.talks.delete_originals(erased.deleted_posts)).await?;
+            self.talks.delete_originals(erased.deleted_posts).await?;
             // Tell the mailboxes, because the relays may still hold a copy of an event that was erased.
             self.engine
                 .changes()

@@ -155,7 +155,7 @@ impl Local {
             .clone()
             .ok_or(OperationProblem::ThrowAwayProfile)?;
         let topic = match topic {
-            Some(topic) => Some(Box::pin(Topic::load(stored, topic)).await?),
+            Some(topic) => Some(Topic::load(stored, topic).await?),
             None => None,
         };
         let export = Export {
@@ -169,7 +169,7 @@ impl Local {
         };
         let work = move |progress| async move {
             let output = Output::create(disk, folder, progress).await?;
-            let written = Box::pin(export.write(topic, &output)).await;
+            let written = export.write(topic, &output).await;
             output.close().await?;
             Ok(OperationResult::Export { export: written? })
         };
@@ -205,7 +205,9 @@ impl Export {
             } else {
                 String::new()
             };
-            let counts = Box::pin(self.write_topic(topic, &output.below(&folder), is_all)).await?;
+            let counts = self
+                .write_topic(topic, &output.below(&folder), is_all)
+                .await?;
             total.add_topic(&counts);
             links.push(Link {
                 path: folder + INDEX_PAGE,

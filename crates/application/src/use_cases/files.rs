@@ -57,7 +57,7 @@ use std::{
     time::Duration,
 };
 
-use futures_util::future::join_all;
+use futures_util::future::{BoxFuture, join_all};
 use kukuri_domain::TopicId;
 use tokio::{
     sync::Notify,
@@ -177,29 +177,27 @@ impl Files {
     }
 
     /// Fetches, serves and cleans up files until the future is dropped.
-    pub(crate) async fn run(self: Arc<Self>) {
-        let streams = self.network.accept_files();
-        // On the heap, since the caller's stack may be small.
-        tokio::join!(
-            Box::pin(self.serve(streams)),
-            Box::pin(self.write_small_copies()),
-            Box::pin(async {
+    pub(crate) fn run(self: Arc<Self>) -> BoxFuture<'static, ()> {
+        Box::pin(async move {
+            let streams = self.network.accept_files();
+            let fetching = async {
                 while let Err(failure) = self.resume().await {
                     tracing::warn!(why = %failure.in_one_line(), "failed to look over the stored files");
                     sleep(RETRY_DELAY).await;
                 }
                 tokio::join!(
-                    Box::pin(self.run_queue()),
-                    Box::pin(self.follow_arrivals()),
-                    Box::pin(self.follow_neighbours()),
-                    Box::pin(self.follow_photos()),
-                    Box::pin(self.follow_drops()),
-                    Box::pin(self.follow_holders()),
-                    Box::pin(self.replicate()),
-                    Box::pin(self.sweep()),
+                    self.run_queue(),
+                    self.follow_arrivals(),
+                    self.follow_neighbours(),
+                    self.follow_photos(),
+                    self.follow_drops(),
+                    self.follow_holders(),
+                    self.replicate(),
+                    self.sweep(),
                 )
-            }),
-        );
+            };
+            tokio::join!(self.serve(streams), self.write_small_copies(), fetching);
+        })
     }
 
     /// Returns how much this device has of each file, with the state of its transfer.

@@ -29,6 +29,7 @@ mod warnings;
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
+use futures_util::future::BoxFuture;
 use kukuri_domain::{TopicId, TopicName, mailbox::RelayUrl};
 use kukuri_protocol::mailbox::{Choice, Role, Status};
 use tokio::{
@@ -92,7 +93,7 @@ impl Mailboxes {
         recovery: Recovery,
         talks: Talks,
         services: MailboxServices,
-    ) -> (Self, impl Future<Output = ()> + Send + use<>) {
+    ) -> (Self, BoxFuture<'static, ()>) {
         let (requests, inbox) = mpsc::channel(REQUESTS_CAPACITY);
         let holds = Arc::new(MailboxHolds::new(recovery));
         let jobs = Jobs {
@@ -117,9 +118,9 @@ impl Mailboxes {
         };
         let following = this.clone().follow(changed);
         let opening = this.clone().follow_openings(has_news);
-        let running = async {
-            tokio::join!(biased; Box::pin(driver.run()), Box::pin(following), Box::pin(opening));
-        };
+        let running = Box::pin(async move {
+            tokio::join!(biased; driver.run(), following, opening);
+        });
         (this, running)
     }
 
@@ -168,11 +169,11 @@ impl Mailboxes {
             // If a direct message has just advanced, more than one topic has something to send: the direct message
             // starts to use its own mailbox, and the answer to its request goes through the mailbox of a shared topic.
             // So wait for all topics.
-            if Box::pin(self.open_talks()).await.has_changed {
+            if self.open_talks().await.has_changed {
                 settle(None).await;
             }
         };
-        if timeout(patience, Box::pin(flushing)).await.is_err() {
+        if timeout(patience, flushing).await.is_err() {
             tracing::debug!("the mailbox has not sent everything in time");
         }
     }
@@ -206,7 +207,7 @@ impl Mailboxes {
         // Wait until all topics have started. The membership log of any of them may show that a device is lost, and no
         // other topic, such as a direct message, may encrypt a parcel for that device before this is known.
         self.engine.all_topics().await;
-        let record = Box::pin(self.pass_on_to_talks()).await?;
+        let record = self.pass_on_to_talks().await?;
         let mut choices = Vec::new();
         for choice in record.all() {
             let relays = self.assign_roles(choice).await?;
@@ -216,7 +217,7 @@ impl Mailboxes {
             }
         }
         if !choices.is_empty() {
-            let lost = Box::pin(self.holds.find()).await?;
+            let lost = self.holds.find().await?;
             self.send(Request::Lost(lost)).await;
         }
         self.send(Request::Choose(choices)).await;

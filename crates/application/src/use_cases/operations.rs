@@ -90,7 +90,7 @@ impl Operations {
         let work = work(operation.progress.clone());
         table.operations.push_back(operation.clone());
         let span = error_span!(parent: None, "operation", id = operation.id, ?kind);
-        let running = Box::pin(operation.run(work, self.engine.clone()));
+        let running = operation.run(work, self.engine.clone());
         table.tasks.spawn(running.instrument(span));
         Ok(view)
     }

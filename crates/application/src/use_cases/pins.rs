@@ -67,7 +67,7 @@ impl Running {
     ) -> Result<Option<SentView>, Failure> {
         let handle = self.resolve_handle(topic).await?;
         if handle.group().is_none() {
-            return Box::pin(self.pin_on_page(topic, id, is_pinned)).await;
+            return self.pin_on_page(topic, id, is_pinned).await;
         }
         if is_pinned {
             let (_, source) = self.stored.resolve_source(topic, Scope::Plain).await?;

@@ -111,13 +111,13 @@ impl Recovery {
         }
         let removed = self.devices.remove(peer_id, loss).await?;
         // Do this now, not in the next sync: a node that a command started for this request stops right after it.
-        Box::pin(self.follow_checklist()).await?;
+        self.follow_checklist().await?;
         Ok(removed)
     }
 
     /// Does what is due of steps 2 and 3 in this module's header. Returns `false` if it needs a retry.
     async fn catch_up(&self) -> bool {
-        let followed = Box::pin(self.follow_checklist()).await;
+        let followed = self.follow_checklist().await;
         if let Err(failure) = &followed {
             tracing::info!(why = %failure.in_one_line(), "failed to follow the checklist");
         }

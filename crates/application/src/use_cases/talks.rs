@@ -120,15 +120,15 @@ impl Talks {
     ) -> Result<TopicHandle, Failure> {
         let _one_at_a_time = self.opening.lock().await;
         self.engine.all_topics().await;
-        Box::pin(self.resume_talks_with(person)).await?;
+        self.resume_talks_with(person).await?;
         if person == self.me() {
-            let thefts = Box::pin(self.recovery.find_thefts()).await?;
-            let notes = Box::pin(self.open_notes(&thefts)).await?;
+            let thefts = self.recovery.find_thefts().await?;
+            let notes = self.open_notes(&thefts).await?;
             // Merge now. A node that was started for one command may stop before its background task does it.
-            Box::pin(self.merge_notes(&thefts)).await?;
+            self.merge_notes(&thefts).await?;
             return Ok(notes);
         }
-        Box::pin(self.record_lost_devices()).await?;
+        self.record_lost_devices().await?;
         let joined = self.joined_with(person).await?;
         let store = self.ports.store.as_ref();
         let received = all_received(store).await?;
@@ -140,19 +140,19 @@ impl Talks {
             match joined::reaction(&joined, request, self.me()) {
                 Reaction::Dismiss | Reaction::Ignore => {}
                 Reaction::Rejoin | Reaction::Yield | Reaction::Offer => {
-                    return Box::pin(self.join_talk(request, None)).await;
+                    return self.join_talk(request, None).await;
                 }
             }
         }
         match joined.split_first() {
             Some((current, others)) if current.phase != Phase::Over => {
-                Box::pin(self.go_on(current, others, through_public)).await?;
+                self.go_on(current, others, through_public).await?;
                 Ok(current.topic.clone())
             }
             _ => {
                 let route = self.carriers().await?.route_to(person).await?;
                 let through = route.choose(through_public)?;
-                Box::pin(self.found_talk(person, &joined, &through)).await
+                self.found_talk(person, &joined, &through).await
             }
         }
     }
@@ -169,11 +169,11 @@ impl Talks {
             return Err(TalkProblem::BeginsAnew.into());
         }
         if request.is_talk() {
-            return Box::pin(self.join_talk(&request, local_name)).await;
+            return self.join_talk(&request, local_name).await;
         }
         let ticket = self.ticket_in(&request).await?;
         let naming = Naming::of_group(local_name, &ticket.name)?;
-        let topic = Box::pin(self.engine.accept_as(ticket, naming)).await?;
+        let topic = self.engine.accept_as(ticket, naming).await?;
         self.local().answer(&request, Answer::Accepted).await?;
         Ok(topic)
     }
@@ -277,13 +277,13 @@ impl Talks {
         self.leave_all(over).await?;
         let founded = TopicName::of_talk(person);
         let name = self.name_for(person).await?;
-        let topic = Box::pin(self.engine.found_as(&founded, Naming::Like(name))).await?;
+        let topic = self.engine.found_as(&founded, Naming::Like(name)).await?;
         let talk = Talk::new(topic.keys().id, person);
         let sending = async {
             self.local().store_talk(&talk).await?;
             self.send_request(person, &topic, through).await
         };
-        if let Err(failure) = Box::pin(sending).await {
+        if let Err(failure) = sending.await {
             // Leave the talk, because the other person will never hear of it. If leaving fails too, the next call of
             // `open` sends the request.
             if let Err(error) = self.leave_all(vec![talk.topic]).await {
@@ -325,7 +325,7 @@ impl Talks {
             Some(topic) => topic,
             None => {
                 let naming = Naming::chosen_or(local_name, &self.name_for(person).await?);
-                Box::pin(self.engine.accept_as(ticket, naming)).await?
+                self.engine.accept_as(ticket, naming).await?
             }
         };
         self.local().answer(request, Answer::Accepted).await?;
@@ -336,7 +336,7 @@ impl Talks {
     async fn leave_all(&self, talks: Vec<TopicId>) -> Result<(), Failure> {
         for id in talks {
             self.release_unsent(id).await?;
-            Box::pin(self.engine.leave(id)).await?;
+            self.engine.leave(id).await?;
         }
         Ok(())
     }

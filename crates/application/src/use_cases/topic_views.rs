@@ -137,11 +137,11 @@ impl Stored {
     /// Adds what neither the engine nor the counts of the store say. The moves and the titles need the talks.
     pub(crate) async fn describe_topics(&self, topics: &mut [TopicView]) -> Result<(), Failure> {
         self.add_talks(topics).await?;
-        Box::pin(self.add_founders(topics)).await?;
-        Box::pin(self.add_moves(topics)).await?;
-        Box::pin(self.add_mailboxes(topics)).await?;
-        Box::pin(self.add_timers(topics)).await?;
-        Box::pin(self.add_titles(topics)).await
+        self.add_founders(topics).await?;
+        self.add_moves(topics).await?;
+        self.add_mailboxes(topics).await?;
+        self.add_timers(topics).await?;
+        self.add_titles(topics).await
     }
 
     /// Adds the founder and the circle topic's id to the views that have them.

@@ -26,7 +26,8 @@ impl Running {
         &self,
         topic: &TopicRef,
     ) -> Result<Vec<UnconfirmedMessage>, Failure> {
-        Box::pin(self.list_unconfirmed(self.stored.find_topic(topic).await?.id)).await
+        self.list_unconfirmed(self.stored.find_topic(topic).await?.id)
+            .await
     }
 
     /// The posts of this device that a member has not confirmed, newest first.

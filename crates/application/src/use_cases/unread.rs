@@ -86,7 +86,8 @@ impl Stored {
         source.select(topic);
         let mut posts = self.get_stored_posts(source.shown(), ids).await?;
         // Flag the posts that a thief may have written in the name of the topic's owner.
-        Box::pin(self.mark_doubtful(joined.id, &mut Vec::from_iter(&mut posts))).await?;
+        self.mark_doubtful(joined.id, &mut Vec::from_iter(&mut posts))
+            .await?;
         posts.retain(|post| !source.hides(post.event.id()));
         posts.retain(|post| {
             let author = post.author.pubkey;
@@ -169,7 +170,7 @@ impl Stored {
         for topic in topics {
             // The first messages of a direct message arrive with its request, before they exist as posts.
             if choices.notifying(&topic) == NotifyLevel::All {
-                posts += Box::pin(self.count_new_first_messages(&received, topic.id)).await?;
+                posts += self.count_new_first_messages(&received, topic.id).await?;
             }
             match choices.notifying(&topic) {
                 NotifyLevel::All => {

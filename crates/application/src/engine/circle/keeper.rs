@@ -60,7 +60,7 @@ impl Keeper {
         let newest = genuine(newest.into_iter().map(|stored| stored.event).collect()).await?;
         self.plain.hand_to_circle(newest, Arrival::Fetched).await;
         loop {
-            if let Err(error) = Box::pin(topic.repeat_early_events(self)).await {
+            if let Err(error) = topic.repeat_early_events(self).await {
                 tracing::debug!(%error, "failed to repeat a label or a page that is dated ahead");
             }
             self.labelled.notified().await;
@@ -199,8 +199,7 @@ impl TopicHandle {
     /// Brings the roles and the events of a circle topic up to its stored labels.
     pub(super) async fn follow_labels(&self) -> Result<(), StoreError> {
         match self.keeper() {
-            // Box the large future, because the caller's stack may be small.
-            Some(keeper) => Box::pin(keeper.follow(self)).await,
+            Some(keeper) => keeper.follow(self).await,
             None => Ok(()),
         }
     }

@@ -159,7 +159,7 @@ impl AutoBackups {
         unlocked: &Unlocked,
         progress: &Progress,
     ) -> Result<BackupView, Failure> {
-        let made = Box::pin(self.write_all(unlocked, progress)).await;
+        let made = self.write_all(unlocked, progress).await;
         made.inspect_err(|failure| self.record_failure(failure))
     }
 

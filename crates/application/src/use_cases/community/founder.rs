@@ -33,11 +33,12 @@ impl Local {
     ) -> Result<TopicView, Failure> {
         let node = self.node()?;
         let founder = Some(node.stored.profile.author);
-        let founded = Box::pin(self.set_founder(topic, founder, scope)).await?;
-        Box::pin(node.begin_community(topic, inherits, about.is_none())).await?;
-        Box::pin(node.welcome_first(topic, people)).await?;
+        let founded = self.set_founder(topic, founder, scope).await?;
+        node.begin_community(topic, inherits, about.is_none())
+            .await?;
+        node.welcome_first(topic, people).await?;
         if let Some(about) = about.filter(|about| !about.trim().is_empty()) {
-            Box::pin(node.set_about(topic, about)).await?;
+            node.set_about(topic, about).await?;
         }
         if let Some(announcement) = announcement
             && node.stored.has_other_writers(founded.id).await?
@@ -48,7 +49,7 @@ impl Local {
                 post: None,
             };
             let text = format!("{announcement} {link}");
-            Box::pin(node.publish_post(topic, text.trim_start(), None, Vec::new(), None, None))
+            node.publish_post(topic, text.trim_start(), None, Vec::new(), None, None)
                 .await?;
         }
         Ok(founded)

@@ -78,7 +78,7 @@ impl Running {
             let me = Subject::Key(circle.founder());
             // Never hide the new founder, and do not overrule a label that this community already has.
             hidden.retain(|subject| *subject != me && circle.deciding(*subject).is_none());
-            Box::pin(handle.label_from(LONG_AGO, Word::Hide, &hidden)).await?;
+            handle.label_from(LONG_AGO, Word::Hide, &hidden).await?;
             page = earlier.page().clone();
             if !inherits_description {
                 page.description.clear();
@@ -88,7 +88,7 @@ impl Running {
         page.spelling = page.spelling.or(spelling);
         // Write the page only if this founder has none yet.
         if circle.page_order().is_none() && page != Page::default() {
-            Box::pin(handle.set_page_from(LONG_AGO, &page)).await?;
+            handle.set_page_from(LONG_AGO, &page).await?;
         }
         Ok(())
     }
@@ -166,7 +166,7 @@ impl Running {
         }
         write_labels(&handle, word, &subjects).await?;
         if word != Word::Hide && circle.founder() == self.stored.profile.author {
-            Box::pin(self.send_link(&handle, &community, &subjects)).await;
+            self.send_link(&handle, &community, &subjects).await;
         }
         Ok(subjects.len())
     }
@@ -181,8 +181,10 @@ impl Running {
         let is_new = |key: &AuthorId| community.circle.role(*key) == CircleRole::Newcomer;
         let people = BTreeSet::from_iter(people).into_iter().filter(is_new);
         let subjects = Vec::from_iter(people.map(Subject::Key));
-        Box::pin(handle.label_from(LONG_AGO, Word::Welcome, &subjects)).await?;
-        Box::pin(self.send_link(&handle, &community, &subjects)).await;
+        handle
+            .label_from(LONG_AGO, Word::Welcome, &subjects)
+            .await?;
+        self.send_link(&handle, &community, &subjects).await;
         Ok(())
     }
 
@@ -344,7 +346,7 @@ fn depending_on(before: &Circle, after: &Circle) -> Vec<Subject> {
 
 async fn write_labels(topic: &TopicHandle, word: Word, about: &[Subject]) -> Result<(), Failure> {
     if !about.is_empty() {
-        Box::pin(topic.label(word, about)).await?;
+        topic.label(word, about).await?;
     }
     Ok(())
 }

@@ -486,8 +486,8 @@ impl Files {
                 pins.push(pin);
             }
             publish(attachments).await
-        };
-        let published = Box::pin(published).await;
+        }
+        .await;
         self.after_publishing(topic, &keys, published.is_ok()).await;
         published
     }

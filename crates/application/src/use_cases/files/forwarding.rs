@@ -47,8 +47,8 @@ impl Files {
                 }
             }
             publish(files).await
-        };
-        let published = Box::pin(published).await;
+        }
+        .await;
         self.after_publishing(to, &keys, published.is_ok()).await;
         published
     }

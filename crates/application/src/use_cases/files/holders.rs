@@ -163,7 +163,9 @@ impl Files {
                     let member = Arc::<Member>::default();
                     lock(&self.holders.members).insert(key, member.clone());
                     let follow = async move {
-                        Box::pin(files.follow_member(&topic, key.1, since.is_some(), &member)).await
+                        files
+                            .follow_member(&topic, key.1, since.is_some(), &member)
+                            .await
                     };
                     let span = error_span!("holder", topic = %key.0.short(), peer = %key.1.short());
                     (since, tasks.spawn(follow.instrument(span)))

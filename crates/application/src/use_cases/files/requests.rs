@@ -81,7 +81,7 @@ impl Local {
         let stored = self.stored();
         let (key, mut file) = self.stored().find_file(topic, file).await?;
         if let Some(files) = self.files() {
-            Box::pin(files.ask_holders(key)).await?;
+            files.ask_holders(key).await?;
         }
         stored
             .add_availability(self.running(), key.topic, vec![&mut file])
@@ -133,7 +133,7 @@ impl Local {
             keys.extend(named.map(|named| named.key));
         }
         if let Some(files) = self.files()
-            && let Err(failure) = Box::pin(files.look_at(&keys)).await
+            && let Err(failure) = files.look_at(&keys).await
         {
             // Go on, because the files that this device already has can still be shown.
             tracing::debug!(why = %failure.in_one_line(), "failed to want the files in view");
@@ -276,7 +276,7 @@ impl Local {
         file: FileId,
     ) -> Result<String, Failure> {
         let (key, _) = self.stored().find_file(topic, file).await?;
-        self.report_path(key, Box::pin(self.stored().library()?.locate(key)).await)
+        self.report_path(key, self.stored().library()?.locate(key).await)
             .await
     }
 
@@ -308,7 +308,7 @@ impl Local {
         let name = name.unwrap_or(view.name);
         self.report_path(
             key,
-            Box::pin(self.stored().library()?.copy_for_opening(key, &name)).await,
+            self.stored().library()?.copy_for_opening(key, &name).await,
         )
         .await
     }
@@ -333,11 +333,8 @@ impl Local {
         if records.iter().any(|record| record.is_hidden) {
             return Err(AttachmentProblem::PictureHidden.into());
         }
-        self.report_path(
-            key,
-            Box::pin(self.stored().library()?.preview(key, size)).await,
-        )
-        .await
+        self.report_path(key, self.stored().library()?.preview(key, size).await)
+            .await
     }
 
     /// Converts a file's path to text. If the file turned out to be damaged, it queues the file again and tells the
@@ -370,7 +367,7 @@ impl Local {
         files: Vec<(FileId, String)>,
         mut keys: Vec<FileKey>,
     ) -> Result<(), Failure> {
-        keys.extend(Box::pin(self.stored().library()?.forget(files)).await?);
+        keys.extend(self.stored().library()?.forget(files).await?);
         keys.sort();
         keys.dedup();
         self.cancel_fetch(&keys).await;
@@ -403,7 +400,7 @@ impl Local {
 
 impl Running {
     pub(crate) async fn list_photos(&self) -> Result<PhotosView, Failure> {
-        Box::pin(self.files()?.photos()).await
+        self.files()?.photos().await
     }
 
     /// Sets the photo of a private topic, or the user's profile photo if `topic` is `None`.
@@ -417,7 +414,7 @@ impl Running {
         let Some(topic) = topic else {
             // Wait until all topics have started, so that each of them gets the photo.
             self.engine.all_topics().await;
-            return Box::pin(self.files()?.set_own_photo(picture)).await;
+            return self.files()?.set_own_photo(picture).await;
         };
         let topic = self.resolve_writable(topic).await?;
         if topic.group().is_none() {
@@ -427,7 +424,7 @@ impl Running {
         if self.build_topic_view(&topic).await?.talk.is_some() {
             return Err(AttachmentProblem::PhotoOfTalk.into());
         }
-        Box::pin(self.files()?.set_topic_photo(&topic, picture)).await
+        self.files()?.set_topic_photo(&topic, picture).await
     }
 }
 
@@ -437,7 +434,7 @@ impl Stored {
         path: &str,
         with_preview: bool,
     ) -> Result<InspectedFile, Failure> {
-        Box::pin(self.library()?.inspect(path, with_preview)).await
+        self.library()?.inspect(path, with_preview).await
     }
 
     pub(crate) async fn measure_file_usage(&self) -> Result<FileUsage, Failure> {

@@ -134,9 +134,7 @@ impl Files {
                     upload: None,
                 };
                 if let Some(_slot) = server.streams.take(peer, session.is_public()) {
-                    Box::pin(session.run(stream.incoming))
-                        .instrument(span)
-                        .await;
+                    session.run(stream.incoming).instrument(span).await;
                 }
             });
         }

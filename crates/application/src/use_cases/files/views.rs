@@ -24,7 +24,7 @@ impl Stored {
             topic,
             file: file.id,
         }));
-        let all = Box::pin(self.load_availability(node, &keys)).await?;
+        let all = self.load_availability(node, &keys).await?;
         for (file, availability) in files.into_iter().zip(all) {
             file.availability = availability;
         }

@@ -288,7 +288,7 @@ impl Driver {
                 let topic = group.local_id();
                 let jobs = jobs.clone();
                 let running = async move {
-                    let (outcome, lost) = Box::pin(jobs.run(group, job)).await;
+                    let (outcome, lost) = jobs.run(group, job).await;
                     Ended::Job(topic, outcome, lost)
                 };
                 self.tasks

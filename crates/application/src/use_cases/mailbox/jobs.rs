@@ -160,7 +160,7 @@ impl Jobs {
             .own_events(topic, query(false, CHECKED_BYTES_MAX))
             .await?;
         // The announcements that the topic was replaced after a theft are always sent, whoever wrote them.
-        let mut notices = Box::pin(self.holds.list_notices(topic)).await?;
+        let mut notices = self.holds.list_notices(topic).await?;
         events.retain(|event| !notices.contains(event));
         // Small copies are scaled-down pictures inside events. They have a size limit of their own.
         let mut small_copies = store
@@ -198,9 +198,8 @@ impl Jobs {
             .engine
             .take_statements(topic, BTreeMap::new(), Vec::new())
             .await?;
-        let lost = Box::pin(self.holds.find()).await?;
-        let has_lost_device =
-            lost.contains(&topic) || Box::pin(self.holds.is_recreated(topic)).await?;
+        let lost = self.holds.find().await?;
+        let has_lost_device = lost.contains(&topic) || self.holds.is_recreated(topic).await?;
         // A thief may be able to decrypt the parcels, so hold back this device's events. Only its requests for a new
         // member key still go out, because that key shuts the stolen device out.
         if has_lost_device {

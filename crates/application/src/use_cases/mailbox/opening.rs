@@ -39,7 +39,7 @@ impl Mailboxes {
     pub(super) async fn follow_openings(self, changed: Arc<Notify>) {
         self.engine.notify_on_log_change(&changed);
         loop {
-            if Box::pin(self.open_talks()).await.has_waiting {
+            if self.open_talks().await.has_waiting {
                 // A change and the timeout are both reasons for another pass.
                 let _ = timeout(RECHECK, changed.notified()).await;
             } else {
@@ -61,7 +61,7 @@ impl Mailboxes {
                     .list_ways(&choices, choices.relays_of(talk.topic), talk.person)
                     .await;
                 if !shared.is_empty() {
-                    pass.has_changed |= Box::pin(self.talks.go_on_opening(&talk, &shared)).await?;
+                    pass.has_changed |= self.talks.go_on_opening(&talk, &shared).await?;
                 }
             }
             Ok::<_, Failure>(())

@@ -86,7 +86,7 @@ impl Running {
         local_name: Option<TopicName>,
     ) -> Result<TopicView, Failure> {
         let ticket = Ticket::parse(ticket, self.is_on_loopback().await)?;
-        Box::pin(self.refuse_moved_from(ticket.group.local_id())).await?;
+        self.refuse_moved_from(ticket.group.local_id()).await?;
         let naming = naming(&ticket.name, local_name.clone())?;
         let engine = self.engine.clone();
         let topic = apart(async move { Ok(engine.accept_as(ticket, naming).await?) }).await?;

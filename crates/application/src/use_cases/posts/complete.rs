@@ -80,7 +80,7 @@ impl Local {
         let topic = source.topic;
         stored.add_roles(source, &mut posts).await?;
         stored.add_parents(source, &mut posts).await?;
-        Box::pin(stored.mark_doubtful(topic, &mut posts)).await?;
+        stored.mark_doubtful(topic, &mut posts).await?;
         stored.mark_missed_timers(topic, &mut posts).await?;
         let mut files: BTreeMap<TopicId, Vec<&mut FileView>> = BTreeMap::new();
         for post in &mut posts {
@@ -101,7 +101,7 @@ impl Local {
         }
         for post in &mut posts {
             let topic = post.earlier_topic_id.unwrap_or(topic);
-            Box::pin(stored.add_small_copies(topic, post)).await?;
+            stored.add_small_copies(topic, post).await?;
         }
         posts.retain(|post| post.author.pubkey == stored.profile.author);
         let deliveries = self.deliveries();
@@ -142,7 +142,8 @@ impl Stored {
         let muted = self.store.muted().await?;
         let mut parents = BTreeMap::new();
         let mut found = self.get_shown_posts(source, Vec::from_iter(ids)).await?;
-        Box::pin(self.mark_doubtful(source.topic, &mut Vec::from_iter(&mut found))).await?;
+        self.mark_doubtful(source.topic, &mut Vec::from_iter(&mut found))
+            .await?;
         for parent in found {
             let view = match parent.deleted_at {
                 _ if muted.contains(&parent.author.pubkey) => hidden(ParentState::Muted),

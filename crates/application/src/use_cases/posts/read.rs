@@ -146,7 +146,7 @@ impl Local {
         let posts = self.stored().get_shown_posts(&source, ids.clone()).await?;
         let mut posts = self.complete_posts(&source, posts).await?;
         if posts.is_empty() {
-            posts = Box::pin(self.stored().list_unsent_posts(source.topic)).await?;
+            posts = self.stored().list_unsent_posts(source.topic).await?;
             posts.retain(|post| ids.contains(&post.event.id()));
         }
         Ok(posts)
@@ -163,7 +163,7 @@ impl Local {
         let mut post = match self.stored().find_post(&topic, &source, id).await {
             Ok(post) => post,
             Err(failure) => {
-                let waiting = Box::pin(self.stored().list_unsent_posts(source.topic)).await?;
+                let waiting = self.stored().list_unsent_posts(source.topic).await?;
                 let mut waiting = waiting.into_iter();
                 return waiting
                     .find(|post| ids.contains(&post.event.id()))

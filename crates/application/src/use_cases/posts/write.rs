@@ -42,8 +42,8 @@ impl Running {
         text: &str,
     ) -> Result<SentView, Failure> {
         let topic = self.resolve_writable(topic).await?;
-        Box::pin(self.stored.refuse_earlier(&topic, id)).await?;
-        if let Some(sent) = Box::pin(self.change_unsent(&topic, id, Some(text))).await? {
+        self.stored.refuse_earlier(&topic, id).await?;
+        if let Some(sent) = self.change_unsent(&topic, id, Some(text)).await? {
             return Ok(sent);
         }
         let Posted { id, state, .. } = topic.edit(id, text).await?;
@@ -58,7 +58,7 @@ impl Running {
         content: &str,
     ) -> Result<SentView, Failure> {
         let topic = self.resolve_writable(topic).await?;
-        Box::pin(self.stored.refuse_earlier(&topic, to)).await?;
+        self.stored.refuse_earlier(&topic, to).await?;
         let Posted { id, state, .. } = topic.react(to, content).await?;
         Ok(SentView { id, state })
     }
@@ -69,14 +69,14 @@ impl Running {
         id: EventId,
     ) -> Result<SentView, Failure> {
         let topic = self.resolve_handle(topic).await?;
-        Box::pin(self.stored.refuse_earlier(&topic, id)).await?;
-        if let Some(sent) = Box::pin(self.change_unsent(&topic, id, None)).await? {
+        self.stored.refuse_earlier(&topic, id).await?;
+        if let Some(sent) = self.change_unsent(&topic, id, None).await? {
             return Ok(sent);
         }
         let Posted { id, state, .. } = topic.delete(id).await?;
         self.talks.send_first_messages_of(&topic).await;
         if let Some(files) = &self.files {
-            Box::pin(files.release(topic.keys().id)).await;
+            files.release(topic.keys().id).await;
         }
         Ok(SentView { id, state })
     }

@@ -84,7 +84,7 @@ impl Writer {
     }
 
     async fn follow(&self, topic: &JoinedTopic, founder: Option<AuthorId>) -> Result<(), Failure> {
-        Box::pin(self.engine.set_founder(&topic.name, founder)).await?;
+        self.engine.set_founder(&topic.name, founder).await?;
         if let Some(topic) = self.engine.topic(&topic.id) {
             topic.announce(TopicEvent::Community);
         }

@@ -88,7 +88,7 @@ impl Running {
     ) -> Result<(), Failure> {
         let shared = self.find_devices_topic().await?;
         let writer = &self.devices.preferences;
-        Box::pin(writer.set_name(shared.as_ref(), named, name)).await
+        writer.set_name(shared.as_ref(), named, name).await
     }
 
     pub(crate) async fn show_files_of(
@@ -98,7 +98,7 @@ impl Running {
     ) -> Result<(), Failure> {
         let shared = self.find_devices_topic().await?;
         let writer = &self.devices.preferences;
-        Box::pin(writer.set_shown(shared.as_ref(), author, is_shown)).await
+        writer.set_shown(shared.as_ref(), author, is_shown).await
     }
 
     /// The devices' topic, if this device can write there.
@@ -131,7 +131,7 @@ impl Running {
             Ok::<(), Failure>(())
         };
         // Only log a failure. The topic has been founded or joined by now, and works without its spelling.
-        if let Err(failure) = Box::pin(kept).await {
+        if let Err(failure) = kept.await {
             tracing::warn!(why = %failure.in_one_line(), "failed to keep the spelling of a topic");
         }
     }

@@ -55,7 +55,7 @@ impl Recovery {
         let photos = photos.into_iter().map(|(_, event)| event);
         let photos = photos.filter(|it| report.photos.contains(&it.id()) || own.contains(&it.id()));
         match photos.max_by_key(SignedEvent::order) {
-            Some(photo) => Box::pin(files.copy_topic_photo(old, &photo, new)).await,
+            Some(photo) => files.copy_topic_photo(old, &photo, new).await,
             None => Ok(()),
         }
     }

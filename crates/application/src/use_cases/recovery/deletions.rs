@@ -27,7 +27,7 @@ impl Recovery {
         // Collect every sign of a theft: the user's own stolen devices, devices that other people have removed from
         // only some topics, devices that have removed each other, and lost devices that still have access to a direct
         // message.
-        let own = Box::pin(self.find_thefts()).await?.readable;
+        let own = self.find_thefts().await?.readable;
         let mut robbed = People::from_iter(own.into_iter().map(|topic| (topic, me)));
         for warning in still_in(&topics, me) {
             robbed.insert((warning.topic_id, warning.person.pubkey));

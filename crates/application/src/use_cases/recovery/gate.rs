@@ -7,6 +7,7 @@
 
 use std::collections::BTreeSet;
 
+use futures_util::future::BoxFuture;
 use kukuri_domain::{AuthorId, SignedEvent, TopicId};
 use kukuri_protocol::safeguard::Safeguard;
 
@@ -50,82 +51,85 @@ impl Gate {
 
 impl Recovery {
     /// Collects every sign of a theft that this device knows into a `Gate`.
-    pub(crate) async fn read_gate(&self) -> Result<Gate, Failure> {
-        let me = self.ports.identity.author();
-        let mut gate = Gate {
-            me,
-            exposed: BTreeSet::new(),
-            robbed: BTreeSet::new(),
-            new_topics: BTreeSet::new(),
-        };
-        // Only a simulation switches this safeguard off.
-        if !Safeguard::GateSealedEvents.is_on() {
-            return Ok(gate);
-        }
-        let checklist = Box::pin(self.checklist()).await?;
-        // After a theft from the user, a topic is unsafe until its line on the checklist needs no more steps, and while
-        // it has a member who joined by an invite that the thief may have read.
-        if checklist.removed.iter().any(|device| !device.is_wiped) {
-            gate.robbed.insert(me);
-            let open = checklist
-                .all_lines()
-                .filter(|line| line.is_open() || !line.newcomers.is_empty());
-            gate.exposed.extend(open.map(|line| (line.topic_id, me)));
-        }
-        // A topic is unsafe for a person whose removed device still has access to it, or whose devices have removed
-        // each other there.
-        gate.exposed.extend(
-            checklist
-                .still_in
-                .iter()
-                .map(|it| (it.topic_id, it.person.pubkey)),
-        );
-        gate.exposed.extend(
-            checklist
-                .disputes
-                .iter()
-                .map(|it| (it.topic_id, it.person.pubkey)),
-        );
-        let talks = self.list_talks_with_lost_device().await?;
-        gate.exposed
-            .extend(talks.iter().map(|talk| (talk.topic, talk.person)));
-        let notices = self.notices();
-        let offers = notices.list_offers().await?;
-        for PrivateTopic { topic, roster, .. } in self.devices.private_topics().await {
-            let id = topic.keys().id;
-            // A topic that its owner has recreated after a theft is unsafe even if the user chose to stay: the thief is
-            // still in it. So is one in which this device waits for a new member key, or for a first answer after a
-            // restore.
-            let claims = notices.claims_on(id, &offers).await?;
-            gate.robbed.extend(claims.iter().map(|claim| claim.by));
-            if !claims.is_empty() || roster.is_unanswered || roster.key_request.is_some() {
-                gate.exposed.insert((id, me));
+    pub(crate) fn read_gate(&self) -> BoxFuture<'_, Result<Gate, Failure>> {
+        Box::pin(async move {
+            let me = self.ports.identity.author();
+            let mut gate = Gate {
+                me,
+                exposed: BTreeSet::new(),
+                robbed: BTreeSet::new(),
+                new_topics: BTreeSet::new(),
+            };
+            // Only a simulation switches this safeguard off.
+            if !Safeguard::GateSealedEvents.is_on() {
+                return Ok(gate);
             }
-            // The topic is also unsafe for people who are recovering from a loss: their request for a new member key is
-            // not confirmed yet, or their restored device does not know this one yet.
-            let requests = key_requests::list_received(self.ports.store.as_ref(), id, None).await?;
-            let askers = requests
-                .iter()
-                .filter(|event| open_request(event, &roster).is_some());
-            let back = askers
-                .map(SignedEvent::author)
-                .chain(roster.unknown_to.iter().copied());
-            gate.exposed.extend(back.map(|person| (id, person)));
-        }
-        // Record the topics that replace others. The old topic no longer runs once the user has moved to the new one,
-        // so its owner is looked up through the recorded moves.
-        gate.new_topics
-            .extend(offers.iter().map(|offer| offer.new.id));
-        for (new, moved) in &self.list_moves().await?.0 {
-            gate.new_topics.insert(*new);
-            gate.robbed.extend(
-                notices
-                    .list(moved.old)
-                    .await?
+            let checklist = self.checklist().await?;
+            // After a theft from the user, a topic is unsafe until its line on the checklist needs no more steps, and while
+            // it has a member who joined by an invite that the thief may have read.
+            if checklist.removed.iter().any(|device| !device.is_wiped) {
+                gate.robbed.insert(me);
+                let open = checklist
+                    .all_lines()
+                    .filter(|line| line.is_open() || !line.newcomers.is_empty());
+                gate.exposed.extend(open.map(|line| (line.topic_id, me)));
+            }
+            // A topic is unsafe for a person whose removed device still has access to it, or whose devices have removed
+            // each other there.
+            gate.exposed.extend(
+                checklist
+                    .still_in
                     .iter()
-                    .map(|notice| notice.by),
+                    .map(|it| (it.topic_id, it.person.pubkey)),
             );
-        }
-        Ok(gate)
+            gate.exposed.extend(
+                checklist
+                    .disputes
+                    .iter()
+                    .map(|it| (it.topic_id, it.person.pubkey)),
+            );
+            let talks = self.list_talks_with_lost_device().await?;
+            gate.exposed
+                .extend(talks.iter().map(|talk| (talk.topic, talk.person)));
+            let notices = self.notices();
+            let offers = notices.list_offers().await?;
+            for PrivateTopic { topic, roster, .. } in self.devices.private_topics().await {
+                let id = topic.keys().id;
+                // A topic that its owner has recreated after a theft is unsafe even if the user chose to stay: the thief is
+                // still in it. So is one in which this device waits for a new member key, or for a first answer after a
+                // restore.
+                let claims = notices.claims_on(id, &offers).await?;
+                gate.robbed.extend(claims.iter().map(|claim| claim.by));
+                if !claims.is_empty() || roster.is_unanswered || roster.key_request.is_some() {
+                    gate.exposed.insert((id, me));
+                }
+                // The topic is also unsafe for people who are recovering from a loss: their request for a new member key is
+                // not confirmed yet, or their restored device does not know this one yet.
+                let requests =
+                    key_requests::list_received(self.ports.store.as_ref(), id, None).await?;
+                let askers = requests
+                    .iter()
+                    .filter(|event| open_request(event, &roster).is_some());
+                let back = askers
+                    .map(SignedEvent::author)
+                    .chain(roster.unknown_to.iter().copied());
+                gate.exposed.extend(back.map(|person| (id, person)));
+            }
+            // Record the topics that replace others. The old topic no longer runs once the user has moved to the new one,
+            // so its owner is looked up through the recorded moves.
+            gate.new_topics
+                .extend(offers.iter().map(|offer| offer.new.id));
+            for (new, moved) in &self.list_moves().await?.0 {
+                gate.new_topics.insert(*new);
+                gate.robbed.extend(
+                    notices
+                        .list(moved.old)
+                        .await?
+                        .iter()
+                        .map(|notice| notice.by),
+                );
+            }
+            Ok(gate)
+        })
     }
 }

@@ -80,7 +80,7 @@ impl MailboxHolds {
         let at = Instant::now();
         // Collect the topics of the user's own stolen devices, of devices that others have removed from only some
         // topics, and of devices that have removed each other, and the direct messages with somebody who lost a device.
-        let mut lost = Box::pin(self.recovery.find_thefts()).await?.readable;
+        let mut lost = self.recovery.find_thefts().await?.readable;
         lost.extend(
             self.recovery
                 .list_still_in()
@@ -88,7 +88,7 @@ impl MailboxHolds {
                 .iter()
                 .map(|it| it.topic_id),
         );
-        let disputes = Box::pin(self.recovery.list_disputes()).await?;
+        let disputes = self.recovery.list_disputes().await?;
         lost.extend(disputes.iter().map(|it| it.topic));
         let talks = self.recovery.list_talks_with_lost_device().await?;
         lost.extend(talks.iter().map(|talk| talk.topic));

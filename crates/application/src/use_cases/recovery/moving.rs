@@ -43,12 +43,10 @@ impl Recovery {
         let changed = Arc::new(Notify::new());
         self.engine.notify_on(may_change_moves, &changed);
         loop {
-            let has_values_due = Box::pin(self.carry_out_moves())
-                .await
-                .unwrap_or_else(|failure| {
-                    tracing::info!(why = %failure.in_one_line(), "failed to move to a new topic");
-                    false
-                });
+            let has_values_due = self.carry_out_moves().await.unwrap_or_else(|failure| {
+                tracing::info!(why = %failure.in_one_line(), "failed to move to a new topic");
+                false
+            });
             sleep(PAUSE).await;
             tokio::select! {
                 biased;
@@ -175,7 +173,7 @@ impl Recovery {
             if self.engine.topic(&old).is_some() {
                 // The device that recreated the topic keeps the old one running until every member has joined the new.
                 if let Some(recreated) = self.find_recreated(old).await? {
-                    Box::pin(self.stop_if_complete(&recreated)).await?;
+                    self.stop_if_complete(&recreated).await?;
                     continue;
                 }
                 self.copy_mailbox(old, *new).await?;
@@ -219,7 +217,7 @@ impl Recovery {
         if new.last_in_sync().await.is_none() {
             return Ok(true);
         }
-        Box::pin(self.bring_own_values(old, &new)).await?;
+        self.bring_own_values(old, &new).await?;
         record.has_values_due = false;
         if let Some(old) = book.group(old).await? {
             record.store(book, old.group).await?;
@@ -235,7 +233,7 @@ impl Recovery {
             let entered = self
                 .engine
                 .enter_with_keys(group.group, name, Vec::new(), Vec::new());
-            Box::pin(entered).await?;
+            entered.await?;
         }
         let topic = moved.after.old.clone();
         let old = self

@@ -66,7 +66,7 @@ impl Recovery {
     /// Starts replacing each stolen key that is due, by the owner key or by a request. Returns `false` to ask for a
     /// retry.
     pub(crate) async fn try_to_replace_keys(&self) -> bool {
-        let replaced = Box::pin(self.replace_keys()).await;
+        let replaced = self.replace_keys().await;
         replaced.unwrap_or_else(|failure| {
             tracing::info!(why = %failure.in_one_line(), "failed to replace a stolen member key");
             false

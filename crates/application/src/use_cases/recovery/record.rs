@@ -94,7 +94,7 @@ impl Recovery {
         self.engine.notify_on(may_change_record, &changed);
         loop {
             sleep(PAUSE).await;
-            let awaits_sync = Box::pin(self.review_notices()).await.unwrap_or_else(|failure| {
+            let awaits_sync = self.review_notices().await.unwrap_or_else(|failure| {
                 tracing::info!(why = %failure.in_one_line(), "failed to record the notices of recreated topics");
                 true
             });

@@ -63,7 +63,7 @@ impl Recovery {
         let people = roster.others(self.ports.identity.author());
         let known = self.reports().find_or_make(old_id, &roster).await?.people;
         let naming = Naming::Like(name.clone());
-        let new = Box::pin(self.engine.found_as(&name, naming)).await?;
+        let new = self.engine.found_as(&name, naming).await?;
         let new = new.keys().id;
         let recorded = self.devices.update(|record| {
             // If the old topic was itself a replacement, those who have yet to join it are now awaited in the new one.
@@ -164,7 +164,7 @@ impl Recovery {
         // The offer is written last, so if it exists, the copy is complete.
         let is_first = !self.notices().has_offer(new.keys().id).await?;
         if is_first {
-            Box::pin(self.copy_reported(old, new, &report)).await?;
+            self.copy_reported(old, new, &report).await?;
             let mut writes = Vec::from_iter(self.propose_own_relays(old).await?);
             writes.push(write(OFFER_KEY, Some(old.to_string()))?);
             new.write_entries(writes).await?;

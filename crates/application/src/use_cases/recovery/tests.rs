@@ -9,6 +9,7 @@ mod gate;
 mod losses;
 mod moves;
 mod new_keys;
+mod small_stack;
 mod talks;
 mod thieves;
 

@@ -55,7 +55,7 @@ impl Stored {
     ) -> Result<Vec<TopicId>, Failure> {
         if let Some(talk) = self.find_talk(topic).await? {
             let talks = all_talks(self.store.as_ref()).await?;
-            return Box::pin(self.list_earlier_talks(&talk, &talks)).await;
+            return self.list_earlier_talks(&talk, &talks).await;
         }
         if !self.notices().has_offer(topic).await? {
             return Ok(Vec::new());

@@ -61,7 +61,7 @@ impl Talks {
         };
         self.local().store_unsent(&message).await?;
         // The device may have been let in meanwhile. An error would make the caller write the message again.
-        if let Err(failure) = Box::pin(self.post_unsent()).await {
+        if let Err(failure) = self.post_unsent().await {
             tracing::info!(why = %failure.in_one_line(), "failed to post the messages that waited");
         }
         Ok(())

@@ -120,7 +120,7 @@ impl Carriers {
                 topics.extend(engine.skip_ended(Carrier::read(topic).await)?);
             }
         }
-        let gate = Box::pin(recovery.read_gate()).await?;
+        let gate = recovery.read_gate().await?;
         Ok(Self {
             store,
             topics,

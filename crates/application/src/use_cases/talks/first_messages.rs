@@ -79,7 +79,7 @@ impl Talks {
         self.engine.notify_on(triggers_review, &changed);
         self.engine.notify_on_log_change(&changed);
         loop {
-            let reviewed = Box::pin(self.review_first_messages(&mut announced)).await;
+            let reviewed = self.review_first_messages(&mut announced).await;
             let must_recheck = reviewed.unwrap_or_else(|failure| {
                 tracing::info!(why = %failure.in_one_line(), "failed to send the first messages of a talk");
                 true
@@ -104,7 +104,7 @@ impl Talks {
             }
             Ok::<_, Failure>(())
         };
-        if let Err(failure) = Box::pin(sending).await {
+        if let Err(failure) = sending.await {
             tracing::info!(why = %failure.in_one_line(), "failed to send the first messages of a talk");
         }
     }

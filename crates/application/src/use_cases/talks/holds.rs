@@ -33,7 +33,7 @@ impl Talks {
             Some(Route::Closed) => return Ok(Some(Hold::LostDevice)),
             Some(_) => {}
         }
-        let checklist = Box::pin(self.recovery.checklist()).await?;
+        let checklist = self.recovery.checklist().await?;
         let is_lost = checklist.warns()
             || checklist
                 .still_in

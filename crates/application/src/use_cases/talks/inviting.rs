@@ -57,7 +57,7 @@ impl Talks {
             let through = carriers.route_from(person, &from).choose(through_public)?;
             routes.push((person, through));
         }
-        let topic = Box::pin(self.engine.found_as(name, naming)).await?;
+        let topic = self.engine.found_as(name, naming).await?;
         share_places(&self.recovery.devices).await;
         let mut invited = Vec::new();
         for (person, through) in routes {
@@ -214,7 +214,7 @@ impl Talks {
 /// invited person in.
 async fn share_places(devices: &Devices) {
     // The request works without them, and the device sync tries again.
-    if let Err(failure) = Box::pin(devices.share_places()).await {
+    if let Err(failure) = devices.share_places().await {
         tracing::warn!(why = %failure.in_one_line(), "failed to add the other devices before a request");
     }
     devices.changed();

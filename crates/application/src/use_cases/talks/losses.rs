@@ -40,7 +40,7 @@ impl Talks {
         if !thefts.is_reported_here || thefts.with_keys.is_empty() {
             return Ok(false);
         }
-        let checklist = Box::pin(self.recovery.checklist()).await?;
+        let checklist = self.recovery.checklist().await?;
         let replaceable = self.recovery.exposed_topics().await?;
         let mut is_waiting = false;
         for line in &checklist.lines {
@@ -63,7 +63,7 @@ impl Talks {
             if let Some(Route::Through(through)) = self.carriers().await?.private_route_to(with)
                 && !thefts.is_clock_behind
             {
-                Box::pin(self.found_talk(with, &joined, &through)).await?;
+                self.found_talk(with, &joined, &through).await?;
             } else {
                 is_waiting = true;
             }

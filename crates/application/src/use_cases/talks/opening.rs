@@ -79,7 +79,7 @@ impl Talks {
         let Some(group) = joined.topic.group().filter(|_| !joined.is_over()) else {
             return Ok(false);
         };
-        if Box::pin(self.hold_for(talk.person)).await?.is_some() {
+        if self.hold_for(talk.person).await?.is_some() {
             return Ok(false);
         }
         let mut carriers = self.carriers().await?.list_open(talk.person);

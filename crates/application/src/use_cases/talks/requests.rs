@@ -168,7 +168,7 @@ impl Stored {
             let may_speak = received.is_talk() && anew_words.is_none();
             let shown = if may_speak { &messages[..] } else { &[] };
             let source = self.load_source(through.id, &through.name, Scope::Circle);
-            let circle = Box::pin(source).await?.circle;
+            let circle = source.await?.circle;
             requests.push(RequestView {
                 role: circle.map(|circle| circle.role(received.by)),
                 id: received.id,
@@ -181,7 +181,8 @@ impl Stored {
                 is_known: received.is_known,
                 message: find(shown, received.by, received.topic())
                     .and_then(ReceivedMessages::summary),
-                lines: Box::pin(self.list_received_messages(shown, received.by, received.topic()))
+                lines: self
+                    .list_received_messages(shown, received.by, received.topic())
                     .await?,
                 anew_words,
             });

@@ -51,7 +51,7 @@ impl Talks {
         self.engine.notify_on(triggers_review, &changed);
         self.engine.notify_on_log_change(&changed);
         loop {
-            let reviewed = Box::pin(self.review_sent()).await;
+            let reviewed = self.review_sent().await;
             let wait = reviewed.unwrap_or_else(|failure| {
                 tracing::info!(why = %failure.in_one_line(), "failed to send a request again");
                 Some(REVIEW_EVERY)
@@ -89,7 +89,7 @@ impl Talks {
                 },
             };
             // One failure does not hold back the other requests.
-            outcome = outcome.and(Box::pin(self.review(&sent, &topic, roster)).await);
+            outcome = outcome.and(self.review(&sent, &topic, roster).await);
             let now = self.now();
             if now < sent.fails_at() {
                 waits.push(match sent.attempt.until() {

@@ -62,17 +62,17 @@ impl Talks {
     /// same, but on a node that has just started a note may be written before its first pass.
     pub(crate) async fn secure_notes(&self) -> Result<(), Failure> {
         let _one_at_a_time = self.opening.lock().await;
-        Box::pin(self.free_talk_names()).await?;
-        let thefts = Box::pin(self.recovery.find_thefts()).await?;
-        Box::pin(self.merge_notes(&thefts)).await
+        self.free_talk_names().await?;
+        let thefts = self.recovery.find_thefts().await?;
+        self.merge_notes(&thefts).await
     }
 
     /// Makes one pass. Returns whether a stolen talk, or the notes, still wait to be replaced.
     async fn resolve_requests(&self) -> Result<bool, Failure> {
         let _one_at_a_time = self.opening.lock().await;
         self.engine.all_topics().await;
-        Box::pin(self.free_talk_names()).await?;
-        Box::pin(self.record_lost_devices()).await?;
+        self.free_talk_names().await?;
+        self.record_lost_devices().await?;
         let store = self.ports.store.as_ref();
         let now = self.now();
         let received = all_received(store).await?;
@@ -81,17 +81,17 @@ impl Talks {
         for person in senders {
             let request = newest_request(&received, &talks, person, now);
             if let Some(request) = request.filter(|request| request.is_open(now)) {
-                Box::pin(self.resolve(request)).await?;
+                self.resolve(request).await?;
             }
         }
         if all_talks(store).await?.is_empty() {
             return Ok(false);
         }
-        let thefts = Box::pin(self.recovery.find_thefts()).await?;
-        Box::pin(self.move_posts(&thefts)).await?;
-        Box::pin(self.merge_notes(&thefts)).await?;
-        Box::pin(self.post_unsent()).await?;
-        let is_waiting = Box::pin(self.restart_stolen_talks(&thefts)).await?;
+        let thefts = self.recovery.find_thefts().await?;
+        self.move_posts(&thefts).await?;
+        self.merge_notes(&thefts).await?;
+        self.post_unsent().await?;
+        let is_waiting = self.restart_stolen_talks(&thefts).await?;
         Ok(is_waiting || (thefts.is_clock_behind && !thefts.with_keys.is_empty()))
     }
 

@@ -46,7 +46,7 @@ impl Talks {
         let me = self.me();
         let founded = TopicName::of_talk(me);
         let naming = Naming::Like(notes_name(me));
-        let topic = Box::pin(self.engine.found_as(&founded, naming)).await?;
+        let topic = self.engine.found_as(&founded, naming).await?;
         let talk = Talk::new(topic.keys().id, me);
         self.local().store_talk(&talk).await?;
         Ok(topic)
@@ -62,7 +62,7 @@ impl Talks {
         let mut joined = self.joined_with(me).await?;
         let is_stolen = |one: &JoinedTalk| thefts.with_keys.contains(&one.talk.topic);
         if joined.iter().any(is_stolen) && !thefts.is_clock_behind {
-            Box::pin(self.open_notes(thefts)).await?;
+            self.open_notes(thefts).await?;
             joined = self.joined_with(me).await?;
         }
         let is_safe = |one: &&JoinedTalk| {

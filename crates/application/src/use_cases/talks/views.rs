@@ -35,7 +35,7 @@ impl Running {
                 talk.has_come = Some(joined.has_other());
                 talk.is_over = joined.is_over();
                 talk.has_lost_device = joined.has_lost_device();
-                talk.hold = Box::pin(self.talks.hold_of(joined)).await?;
+                talk.hold = self.talks.hold_of(joined).await?;
                 if let Some(mailboxes) = &self.stored.mailboxes {
                     let sent = mailboxes.list_deposited_messages(topic.id).await;
                     for message in &mut talk.lines {
@@ -70,10 +70,10 @@ impl Stored {
                     message: find(&messages, talk.person, talk.topic)
                         .and_then(ReceivedMessages::summary)
                         .filter(|_| topic.posts == 0),
-                    lines: Box::pin(self.list_first_messages(&messages, talk)).await?,
+                    lines: self.list_first_messages(&messages, talk).await?,
                     hold: None,
                 });
-                let earlier = Box::pin(self.list_earlier_talks(talk, &talks)).await?;
+                let earlier = self.list_earlier_talks(talk, &talks).await?;
                 self.count_earlier(topic, earlier).await?;
             }
         }

@@ -38,7 +38,7 @@ impl Running {
             return Ok(None);
         }
         let change = write(TIMER_KEY, timer.map(Timer::to_value))?;
-        let mut written = Box::pin(self.write_entries(topic, vec![change.into()])).await?;
+        let mut written = self.write_entries(topic, vec![change.into()]).await?;
         Ok(written.pop().map(|entry| SentView {
             id: entry.revision,
             state: entry.state,

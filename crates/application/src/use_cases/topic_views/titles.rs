@@ -30,7 +30,7 @@ impl Stored {
                     let mut typed = vec![names.get(Named::Spelling(view.id))];
                     if view.founder.is_some() {
                         let source = self.load_source(view.id, &view.name, Scope::Circle);
-                        let circle = Box::pin(source).await?.circle;
+                        let circle = source.await?.circle;
                         typed.insert(0, circle.and_then(|it| it.page().spelling.clone()));
                     }
                     let mut typed = typed.iter().flatten();

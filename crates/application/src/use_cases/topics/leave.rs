@@ -68,7 +68,7 @@ impl Local {
     pub(crate) async fn erase_topic(&self, topic: &TopicRef) -> Result<(), Failure> {
         let id = self.erase_events(topic).await?;
         if let Some(library) = &self.stored().library {
-            Box::pin(library.release(id)).await?;
+            library.release(id).await?;
         }
         Ok(())
     }

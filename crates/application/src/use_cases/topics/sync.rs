@@ -56,7 +56,7 @@ impl Running {
             mailboxes.try_again().await;
         }
         let files = self.files.as_deref().filter(|_| !without_files);
-        Box::pin(self.sync_until(topic, files, deadline(timeout_ms))).await
+        self.sync_until(topic, files, deadline(timeout_ms)).await
     }
 
     /// Like `sync_topics`, but exchanges with the mailboxes first. If all of them could be read, it waits only briefly
@@ -85,7 +85,7 @@ impl Running {
         if are_read {
             end = end.min(Instant::now() + AFTER_MAILBOX);
         }
-        Box::pin(self.sync_until(topic, self.files.as_deref(), end)).await
+        self.sync_until(topic, self.files.as_deref(), end).await
     }
 
     async fn sync_until(
@@ -185,7 +185,7 @@ async fn sync_topic(
     let mut missing = MissingFiles::default();
     if let Some(files) = files {
         if met {
-            let exchanged = timeout_at(end, Box::pin(files.exchange(topic))).await;
+            let exchanged = timeout_at(end, files.exchange(topic)).await;
             exchanged.unwrap_or(Ok(()))?;
         }
         // Only simulations switch this safeguard off.

@@ -86,7 +86,7 @@ impl Schedule {
     pub(crate) async fn run(self) {
         loop {
             if self.settings().is_some() {
-                Box::pin(self.run_while_on()).await;
+                self.run_while_on().await;
                 self.files.forget_key().await;
             }
             self.switched.notified().await;

@@ -40,7 +40,7 @@ impl Local {
                 UsedBy::Entry => !named.is_overwritten,
                 UsedBy::Photo => false,
             });
-            Box::pin(library.keep_all(Vec::from_iter(shown))).await?
+            library.keep_all(Vec::from_iter(shown)).await?
         } else {
             // Go by the file records, not by the posts that are shown. A file stays marked after a moderator has hidden
             // its post, and must lose the mark too.
@@ -48,11 +48,11 @@ impl Local {
             let records = stored.store.all_file_records(None).await?.into_iter();
             let keys = records.map(|record| record.key);
             let keys = keys.filter(|key| key.topic == source.topic && !photos.contains(key));
-            Box::pin(library.unkeep_all(keys.collect())).await?
+            library.unkeep_all(keys.collect()).await?
         };
         let records = stored.store.file_records(keys.clone()).await?;
         if let Some(files) = self.running().and_then(|node| node.files.as_deref()) {
-            Box::pin(files.follow_records(&keys, &records)).await;
+            files.follow_records(&keys, &records).await;
         }
         let here = records.iter().filter(|record| record.is_whole()).count();
         Ok(KeptFiles {

@@ -15,9 +15,9 @@ use crate::{
 impl Running {
     pub(crate) async fn give_all_clear(&self, topic: &TopicRef, code: &str) -> Result<(), Failure> {
         let topic = self.stored.find_topic(topic).await?.id;
-        let disputes = Box::pin(self.recovery.list_disputes()).await?;
+        let disputes = self.recovery.list_disputes().await?;
         let disputed = disputes.into_iter().filter(|it| it.topic == topic);
-        let joins = Box::pin(self.recovery.list_newcomers_joins(topic)).await?;
+        let joins = self.recovery.list_newcomers_joins(topic).await?;
         let statements = disputed
             .map(|it| it.statements)
             .chain([joins])
@@ -29,6 +29,6 @@ impl Running {
             preferences.dismiss(shared.as_ref(), statement).await?;
         }
         // A person who is now trusted may be the member whose confirmation the checklist has waited for.
-        Box::pin(self.recovery.follow_checklist()).await
+        self.recovery.follow_checklist().await
     }
 }

@@ -26,7 +26,7 @@ impl Running {
         // Forget at once which files the device held: a node that a command started for this request stops before its
         // own task would do so. A failure does not undo the removal.
         if let Some(files) = &self.files
-            && let Err(failure) = Box::pin(files.forget_former_holders()).await
+            && let Err(failure) = files.forget_former_holders().await
         {
             tracing::debug!(why = %failure.in_one_line(), "failed to forget a device's files");
         }
@@ -38,8 +38,8 @@ impl Running {
         let recovery = self.recovery.clone();
         apart(async move { Ok(recovery.catch_up().await) }).await?;
         let mut view = self.devices.list().await?;
-        view.checklist = Box::pin(self.recovery.checklist()).await?;
-        Box::pin(self.add_replacements(&mut view.checklist)).await?;
+        view.checklist = self.recovery.checklist().await?;
+        self.add_replacements(&mut view.checklist).await?;
         let list = &mut view.checklist;
         if let Some(schedule) = self.backups.as_ref().filter(|_| !list.removed.is_empty()) {
             // After a loss, the last step of the checklist is a backup that has the present keys.

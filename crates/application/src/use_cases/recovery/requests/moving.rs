@@ -45,7 +45,7 @@ impl Running {
             ),
             None => None,
         };
-        let mut messages = Box::pin(self.list_unconfirmed(old.id)).await?;
+        let mut messages = self.list_unconfirmed(old.id).await?;
         // The user is offered to forward these to the new topic, and disappearing messages cannot be forwarded.
         messages.retain(|message| message.expires_at.is_none());
         Ok(MoveOfferView {
@@ -103,7 +103,7 @@ impl Running {
         let offers = self.stored.notices().list_offers().await?;
         let offer = offers.iter().find(|offer| offer.new.id == found);
         let old = offer.map_or(found, |offer| offer.old.id);
-        Box::pin(self.recovery.stay(old)).await?;
+        self.recovery.stay(old).await?;
         self.load_topic_view(&by_id(old)).await
     }
 
@@ -117,7 +117,7 @@ impl Running {
         // The notes may still be readable after a theft was reported. A limited device can report one, but lacks the
         // member key with which it could shut the thief out of the notes.
         if topic == notes_name(self.stored.profile.author) {
-            let thefts = Box::pin(self.recovery.find_thefts()).await?;
+            let thefts = self.recovery.find_thefts().await?;
             let id = handle.keys().id;
             if thefts.readable.contains(&id) {
                 // New notes with new keys would be safe, but cannot be made while the system clock is behind the theft.
@@ -141,7 +141,7 @@ impl Running {
             return Ok(handle);
         }
         let offers = notices.list_offers().await?;
-        let warning = Box::pin(self.stored.find_warning(handle.keys().id, &offers)).await?;
+        let warning = self.stored.find_warning(handle.keys().id, &offers).await?;
         let Some(warning) = warning else {
             return Ok(handle);
         };

@@ -87,7 +87,7 @@ impl Running {
         self.recovery.skip(old.id, person).await?;
         let recreated = self.recovery.find_recreated(old.id).await?;
         let recreated = recreated.ok_or(MemberProblem::NotRemade { topic: old.name })?;
-        Box::pin(self.recovery.finish(&recreated)).await?;
+        self.recovery.finish(&recreated).await?;
         self.build_recreated_view(&recreated).await
     }
 
