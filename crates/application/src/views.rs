@@ -39,6 +39,7 @@ mod preferences;
 mod presence;
 mod process;
 mod timer;
+pub(crate) mod topic_parts;
 mod topics;
 
 use std::{collections::BTreeMap, net::SocketAddr, ops::Range};

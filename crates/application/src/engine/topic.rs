@@ -30,7 +30,10 @@ use crate::{
     catalogue::causes::{Conclusion, Diagnosis},
     engine::diagnosis,
     ports::{BookmarkRecord, IdentityError, Page, PostState, StoreError, StoredEvent},
-    views::{AuthorView, ExplainView, LimitsView, PeerView, PostView, TopicEvent, TopicView},
+    views::{
+        AuthorView, ExplainView, LimitsView, PeerView, PostView, TopicEvent, TopicView,
+        topic_parts::{Activity, TopicDetails, TopicState},
+    },
 };
 
 impl TopicHandle {
@@ -512,8 +515,13 @@ impl TopicHandle {
     /// # Errors
     /// [`StoreError`] from counting; [`StoreError::Closed`] when the topic was left.
     pub async fn view(&self) -> Result<TopicView, StoreError> {
+        Ok(TopicView::new(self.state().await?, TopicDetails::default()))
+    }
+
+    /// The engine's part of the topic's view.
+    pub(crate) async fn state(&self) -> Result<TopicState, StoreError> {
         let snapshot = self.snapshot(false).await.map_err(|_| StoreError::Closed)?;
-        self.topic_view(&snapshot).await
+        self.state_at(&snapshot).await
     }
 
     /// Whether the topic is flooded by too many recent events, or full of entries and profiles. `None` if it is
@@ -544,7 +552,7 @@ impl TopicHandle {
     /// As [`TopicHandle::view`].
     pub async fn explain(&self) -> Result<ExplainView, StoreError> {
         let snapshot = self.snapshot(true).await.map_err(|_| StoreError::Closed)?;
-        let topic = self.topic_view(&snapshot).await?;
+        let topic = TopicView::new(self.state_at(&snapshot).await?, TopicDetails::default());
         let peers = self.peer_views(&snapshot).await;
         let mut explained = ExplainView {
             state: topic.state,
@@ -602,9 +610,7 @@ impl TopicHandle {
         answer.await.map_err(|_| TopicClosed)
     }
 
-    /// Builds the view from the actor's snapshot and the store's counts. The fields that belong to other features, such
-    /// as `talk` or `mailbox`, stay empty here, and `use_cases::topic_views` fills them in.
-    async fn topic_view(&self, snapshot: &Snapshot) -> Result<TopicView, StoreError> {
+    async fn state_at(&self, snapshot: &Snapshot) -> Result<TopicState, StoreError> {
         let reader = self.ports.identity.author();
         let mut summary = self.ports.store.summary(self.keys.id, reader).await?;
         // Only simulations switch this safeguard off.
@@ -612,46 +618,25 @@ impl TopicHandle {
             summary.unread -= summary.late;
         }
         let (in_step, out_of_step) = self.compared_devices(snapshot, &summary).await?;
-        Ok(TopicView {
+        Ok(TopicState {
             name: self.name(),
             id: self.keys.id,
             visibility: self.keys.visibility,
             epoch: snapshot.epoch,
             standing: self.group.as_ref().map(GroupHandle::standing),
-            talk: None,
-            founder: None,
-            replaced: None,
-            replaces: None,
-            mailbox: None,
-            timer: None,
-            timer_change: None,
-            expired_unconfirmed: 0,
-            circle_id: None,
-            title: None,
-            original_title: None,
-            notify: None,
-            last_post: None,
-            state: Some(snapshot.state),
-            neighbours: snapshot.neighbours.len(),
-            posts: summary.posts,
-            unread: summary.unread,
-            late: summary.late,
-            dated_ahead: summary.dated_ahead,
-            last_post_at: summary.last_post_at,
-            complete_since: summary.complete_since(),
-            stored_bytes: summary.bytes,
-            spared_bytes: summary.spared_bytes,
-            current_bytes: summary.current_bytes,
-            ceiling_bytes: summary.bytes_max,
-            fingerprint: snapshot.summary.map(|ours| hex(&ours.fingerprint)),
-            complete_with: Some(in_step.len() as u64),
-            in_step,
-            out_of_step,
-            stalled: snapshot.stalled,
+            summary,
             limits: self.with_circle(snapshot.limits).await,
-            clock: self.clock_view(snapshot),
-            counters: snapshot.counters,
-            flow: snapshot.flow,
+            activity: Activity {
+                state: Some(snapshot.state),
+                neighbours: snapshot.neighbours.len(),
+                fingerprint: snapshot.summary.map(|ours| hex(&ours.fingerprint)),
+                in_step,
+                out_of_step,
+                stalled: snapshot.stalled,
+                clock: self.clock_view(snapshot),
+                counters: snapshot.counters,
+                flow: snapshot.flow,
+            },
         })
     }
 

@@ -83,9 +83,7 @@ impl Topic {
         if joined.name.is_of_devices() {
             return Err(FrontEndProblem::DevicesTopic.into());
         }
-        let mut view = [stored.build_topic_view(joined).await?];
-        stored.describe_topics(&mut view).await?;
-        let [view] = view;
+        let view = stored.describe_topics(vec![joined]).await?.remove(0);
         let posts = history::count_posts(stored, &source).await?;
         let pinned = match (&source.circle, view.visibility) {
             (Some(circle), _) => circle.page().pinned.clone(),

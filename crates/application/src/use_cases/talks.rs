@@ -51,7 +51,7 @@ mod resolving;
 #[cfg(test)]
 mod tests;
 mod to_self;
-mod views;
+pub(crate) mod views;
 
 use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
 

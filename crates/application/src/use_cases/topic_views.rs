@@ -1,17 +1,28 @@
-//! The view of one topic, from the node or from the database, with what each service adds to it.
+//! Builds the view of a topic, with which most requests about a topic answer.
 //!
-//! Must never know a subject: most of them answer with such a view.
+//! 1. The topic's actor reports a [`TopicState`]. While no node is running, it is read from the database.
+//! 2. Each service returns its part of the [`TopicDetails`], from its module `views`. It gets all topics of a list
+//!    at once, so that it reads the records that they share only once.
+//! 3. [`TopicView::new`] joins the two.
+//!
+//! Must never know a subject such as `posts` or `members`, because they call this module.
 
 mod titles;
 
-use kukuri_domain::{ClockView, TopicKeys, TopicRef, topic::Visibility};
+use kukuri_domain::{TopicRef, topic::Visibility};
 
 use crate::{
     Failure,
     engine::{Roster, TopicHandle},
     ports::{JoinedTopic, Limits},
-    use_cases::context::{Local, Running, Stored},
-    views::{Counters, FlowView, LimitsView, Standing, TopicView},
+    use_cases::{
+        context::{Local, Running, Stored},
+        talks::views::TalkDetails,
+    },
+    views::{
+        LimitsView, Standing, TopicView,
+        topic_parts::{Activity, TopicDetails, TopicState},
+    },
 };
 
 impl Local {
@@ -30,129 +41,133 @@ impl Running {
     }
 
     pub(crate) async fn build_topic_view(&self, topic: &TopicHandle) -> Result<TopicView, Failure> {
-        let mut view = [topic.view().await?];
-        self.describe_topics(&mut view).await?;
-        let [view] = view;
-        Ok(view)
+        let topics = vec![topic.state().await?];
+        Ok(self.build_topic_views(topics).await?.remove(0))
     }
 
-    /// Like [`Stored::describe_topics`], and adds where each talk stands.
-    pub(crate) async fn describe_topics(&self, topics: &mut [TopicView]) -> Result<(), Failure> {
-        self.stored.describe_topics(topics).await?;
-        self.add_talk_states(topics).await
+    /// Returns a view for each of `topics`, in the same order.
+    pub(crate) async fn build_topic_views(
+        &self,
+        topics: Vec<TopicState>,
+    ) -> Result<Vec<TopicView>, Failure> {
+        let talks = self.load_talk_details(&topics).await?;
+        self.stored.join_parts(topics, talks).await
     }
 }
 
 impl Stored {
     pub(crate) async fn load_topic_view(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
-        let mut view = [self.build_topic_view(self.find_topic(topic).await?).await?];
-        self.complete_topic_views(&mut view).await?;
-        let [view] = view;
-        Ok(view)
+        let topics = vec![self.find_topic(topic).await?];
+        Ok(self.build_topic_views(topics).await?.remove(0))
     }
 
-    /// The view of a topic that was left, as [`find_readable`](Self::find_readable) resolves it.
+    /// The view of a topic that the user has left, but whose posts are still stored.
     pub(crate) async fn load_left_view(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
-        let mut view = [self
-            .build_topic_view(self.find_readable(topic).await?)
-            .await?];
-        self.complete_topic_views(&mut view).await?;
-        let [mut view] = view;
+        let topics = vec![self.find_readable(topic).await?];
+        let mut view = self.build_topic_views(topics).await?.remove(0);
         view.standing = (view.visibility == Visibility::Private).then_some(Standing::Left);
         Ok(view)
     }
 
-    /// Adds to the views of private topics the epoch that the log names, and describes all.
-    pub(crate) async fn complete_topic_views(
+    /// Returns a view for each of `topics`, in the same order. Only its membership log has the current epoch of a
+    /// private topic, so this reads the logs.
+    pub(crate) async fn build_topic_views(
         &self,
-        views: &mut [TopicView],
-    ) -> Result<(), Failure> {
-        if views
-            .iter()
-            .all(|view| view.visibility == Visibility::Public)
-        {
-            return self.describe_topics(views).await;
-        }
-        for group in self.book.groups().await? {
-            if let Some(view) = views
-                .iter_mut()
-                .find(|view| view.id == group.group.local_id())
-                && let Some(roster) = Roster::stored(group, self.now())
-                && let Some(best) = roster.state.epochs.first()
-            {
-                view.epoch = best.epoch;
+        mut topics: Vec<JoinedTopic>,
+    ) -> Result<Vec<TopicView>, Failure> {
+        if topics.iter().any(|it| it.visibility == Visibility::Private) {
+            for group in self.book.groups().await? {
+                if let Some(topic) = topics.iter_mut().find(|it| it.id == group.group.local_id())
+                    && let Some(roster) = Roster::stored(group, self.now())
+                    && let Some(best) = roster.state.epochs.first()
+                {
+                    topic.epoch = best.epoch;
+                }
             }
         }
-        self.describe_topics(views).await
+        self.describe_topics(topics).await
     }
 
-    pub(crate) async fn build_topic_view(&self, topic: JoinedTopic) -> Result<TopicView, Failure> {
-        let reader = self.profile.author;
-        let summary = self.store.summary(topic.id, reader).await?;
-        let is_full = topic.visibility == Visibility::Public
-            && Limits::default().is_full(summary.bytes_max, summary.current_bytes);
-        Ok(TopicView {
-            posts: summary.posts,
-            unread: summary.unread,
-            late: summary.late,
-            dated_ahead: summary.dated_ahead,
-            last_post_at: summary.last_post_at,
-            name: topic.name,
-            id: topic.id,
-            visibility: topic.visibility,
-            epoch: topic.epoch,
-            standing: None,
-            talk: None,
-            founder: None,
-            replaced: None,
-            replaces: None,
-            mailbox: None,
-            timer: None,
-            timer_change: None,
-            expired_unconfirmed: 0,
-            circle_id: None,
-            title: None,
-            original_title: None,
-            notify: None,
-            last_post: None,
-            state: None,
-            neighbours: 0,
-            complete_since: summary.complete_since(),
-            stored_bytes: summary.bytes,
-            spared_bytes: summary.spared_bytes,
-            current_bytes: summary.current_bytes,
-            ceiling_bytes: summary.bytes_max,
-            fingerprint: None,
-            complete_with: None,
-            in_step: Vec::new(),
-            out_of_step: Vec::new(),
-            stalled: None,
-            limits: LimitsView::reached(false, is_full),
-            clock: ClockView::default(),
-            counters: Counters::default(),
-            flow: FlowView::default(),
-        })
+    /// Like [`build_topic_views`](Self::build_topic_views), but cheaper, for a caller that does not show the epoch.
+    pub(crate) async fn describe_topics(
+        &self,
+        joined: Vec<JoinedTopic>,
+    ) -> Result<Vec<TopicView>, Failure> {
+        let mut topics = Vec::new();
+        for topic in joined {
+            let summary = self.store.summary(topic.id, self.profile.author).await?;
+            let is_full = topic.visibility == Visibility::Public
+                && Limits::default().is_full(summary.bytes_max, summary.current_bytes);
+            topics.push(TopicState {
+                name: topic.name,
+                id: topic.id,
+                visibility: topic.visibility,
+                epoch: topic.epoch,
+                standing: None,
+                summary,
+                limits: LimitsView::reached(false, is_full),
+                activity: Activity::default(),
+            });
+        }
+        let talks = self.load_talk_details(&topics).await?;
+        self.join_parts(topics, talks).await
     }
 
-    /// Adds what neither the engine nor the counts of the store say. The moves and the titles need the talks.
-    pub(crate) async fn describe_topics(&self, topics: &mut [TopicView]) -> Result<(), Failure> {
-        self.add_talks(topics).await?;
-        self.add_founders(topics).await?;
-        self.add_moves(topics).await?;
-        self.add_mailboxes(topics).await?;
-        self.add_timers(topics).await?;
-        self.add_titles(topics).await
-    }
+    /// Asks the other services for their parts, and builds the views. The caller passes the part of the talks, because
+    /// a running node knows more about them than the database does.
+    async fn join_parts(
+        &self,
+        topics: Vec<TopicState>,
+        mut talks: TalkDetails,
+    ) -> Result<Vec<TopicView>, Failure> {
+        let is_private = |topic: &&TopicState| topic.visibility == Visibility::Private;
+        let private = Vec::from_iter(topics.iter().filter(is_private).map(|topic| topic.id));
+        let groups = Vec::from_iter(private.iter().copied().filter(|id| !talks.contains_key(id)));
 
-    /// Adds the founder and the circle topic's id to the views that have them.
-    async fn add_founders(&self, views: &mut [TopicView]) -> Result<(), Failure> {
         let founders = self.list_founders().await?;
-        for view in views {
-            if let Some(founder) = founders.get(&view.id) {
-                view.circle_id = Some(TopicKeys::of_circle(view.name.clone(), *founder).id);
-                view.founder = Some(self.get_author(*founder).await?);
+        let mut moves = self.load_move_details(&groups).await?;
+        let mut mailboxes = self.load_mailbox_views(&private).await?;
+        let mut timers = self.load_timer_details(&private).await?;
+        let preferences = self.preferences().await?;
+        let names = preferences.names().await?;
+        let choices = preferences.choices().await?;
+        self.cache_founded_names(&topics, &groups).await?;
+
+        let mut views = Vec::new();
+        for mut topic in topics {
+            let (talk, earlier_talks) = talks.remove(&topic.id).unzip();
+            let moves = moves.remove(&topic.id).unwrap_or_default();
+            // A topic also shows the posts of the topics that it continues, so its counts include them.
+            let earlier = match moves.replaces {
+                Some(_) => self.list_earlier_topics(topic.id).await?,
+                None => earlier_talks.unwrap_or_default(),
+            };
+            for id in earlier {
+                let summary = self.store.summary(id, self.profile.author).await?;
+                topic.summary.posts += summary.posts;
+                topic.summary.unread += summary.unread;
+                topic.summary.last_post_at = topic.summary.last_post_at.max(summary.last_post_at);
             }
+            let founder = match founders.get(&topic.id) {
+                Some(founder) => Some(self.get_author(*founder).await?),
+                None => None,
+            };
+            let (original, chosen) = self
+                .find_titles(&topic, talk.as_ref(), founder.is_some(), &names)
+                .await?;
+            let title = chosen.unwrap_or_else(|| original.clone());
+            let details = TopicDetails {
+                talk,
+                founder,
+                moves,
+                mailbox: mailboxes.remove(&topic.id),
+                timer: timers.remove(&topic.id).unwrap_or_default(),
+                original_title: (original != title).then_some(original),
+                title: Some(title),
+                notify: Some(choices.level(topic.id, topic.visibility)),
+            };
+            views.push(TopicView::new(topic, details));
         }
-        Ok(())
+        Ok(views)
     }
 }

@@ -102,9 +102,7 @@ impl Stored {
             return Ok(Vec::new());
         }
         posts.sort_by_key(|post| post.event.order());
-        let mut view = [self.build_topic_view(joined.clone()).await?];
-        self.describe_topics(&mut view).await?;
-        let [view] = view;
+        let view = self.describe_topics(vec![joined.clone()]).await?.remove(0);
         let names = preferences.names().await?;
         let ids = posts.iter().map(|post| post.event.id()).collect();
         let unread = self

@@ -23,7 +23,7 @@ use crate::{
         context::{Running, Stored},
         device_record,
     },
-    views::{LeftTopicView, TopicView},
+    views::LeftTopicView,
 };
 
 /// How many of a topic's newest events are searched for its name.
@@ -129,22 +129,6 @@ impl Stored {
             }
         }
         Ok(None)
-    }
-
-    /// Adds to a view's counts the posts of the `earlier` topics, which its topic has replaced after a theft and still
-    /// shows.
-    pub(crate) async fn count_earlier(
-        &self,
-        view: &mut TopicView,
-        earlier: Vec<TopicId>,
-    ) -> Result<(), Failure> {
-        for topic in earlier {
-            let summary = self.store.summary(topic, self.profile.author).await?;
-            view.posts += summary.posts;
-            view.unread += summary.unread;
-            view.last_post_at = view.last_post_at.max(summary.last_post_at);
-        }
-        Ok(())
     }
 
     /// The joined topics, sorted by name.

@@ -3,7 +3,9 @@
 //! That is the state of each Nostr relay, the warnings about messages that may not arrive, and the relays that another
 //! member has proposed. Without a running node, it shows what was last stored.
 
-use kukuri_domain::{TopicId, topic::Visibility};
+use std::collections::BTreeMap;
+
+use kukuri_domain::TopicId;
 use kukuri_protocol::mailbox::Status;
 
 use super::warnings::Warnings;
@@ -14,24 +16,26 @@ use crate::{
         context::Stored,
         mailbox_record::{CHOICES, Choices, OUTCOMES, Proposal, find_proposal},
     },
-    views::{
-        MailboxFailure, MailboxProposal, MailboxRelay, MailboxRelayState, MailboxView, TopicView,
-    },
+    views::{MailboxFailure, MailboxProposal, MailboxRelay, MailboxRelayState, MailboxView},
 };
 
 impl Stored {
-    /// Adds its mailbox to the view of each private topic that has a relay or a proposal.
-    pub(crate) async fn add_mailboxes(&self, views: &mut [TopicView]) -> Result<(), Failure> {
-        let is_private = |view: &TopicView| view.visibility == Visibility::Private;
-        if !views.iter().any(is_private) {
-            return Ok(());
+    /// Returns the mailbox of each of these private topics that has a relay or a proposal.
+    pub(crate) async fn load_mailbox_views(
+        &self,
+        private: &[TopicId],
+    ) -> Result<BTreeMap<TopicId, Box<MailboxView>>, Failure> {
+        let mut views = BTreeMap::new();
+        if !private.is_empty() {
+            let choices = self.load_choices().await?;
+            for &topic in private {
+                let mailbox = self.build_mailbox(&choices, topic).await?;
+                if mailbox != MailboxView::default() {
+                    views.insert(topic, Box::new(mailbox));
+                }
+            }
         }
-        let choices = self.load_choices().await?;
-        for view in views.iter_mut().filter(|view| is_private(view)) {
-            let mailbox = self.build_mailbox(&choices, view.id).await?;
-            view.mailbox = (mailbox != MailboxView::default()).then(|| Box::new(mailbox));
-        }
-        Ok(())
+        Ok(views)
     }
 
     pub(crate) async fn load_mailbox(&self, topic: TopicId) -> Result<MailboxView, Failure> {

@@ -5,9 +5,9 @@
 //! have written are marked. The view of the new topic names the one that it replaces. Once the user has *moved* to the
 //! new topic, the posts of that *earlier* topic are shown among the new one's.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use kukuri_domain::{TopicId, TopicName, UnixMs, topic::Visibility};
+use kukuri_domain::{TopicId, TopicName, UnixMs};
 use kukuri_protocol::membership::awaited_inviter;
 
 use crate::{
@@ -22,28 +22,26 @@ use crate::{
             recreating::notice_text,
         },
     },
-    views::{MoveState, PostView, ReplacedView, ReplacesView, TopicView},
+    views::{MoveState, PostView, ReplacedView, ReplacesView, topic_parts::MoveDetails},
 };
 
 impl Stored {
-    /// Adds to each private topic's view the topic that it replaces, and the warning if it was itself recreated.
-    pub(crate) async fn add_moves(&self, views: &mut [TopicView]) -> Result<(), Failure> {
-        let is_group =
-            |view: &TopicView| view.visibility == Visibility::Private && view.talk.is_none();
-        if !views.iter().any(is_group) {
-            return Ok(());
-        }
-        let offers = self.notices().list_offers().await?;
-        for view in views.iter_mut().filter(|view| is_group(view)) {
-            view.replaced = self.find_warning(view.id, &offers).await?.map(Box::new);
-            view.replaces = self.find_old_topic(view.id, &offers).await?.map(Box::new);
-            if view.replaces.is_none() {
-                continue;
+    /// Returns for each of these private topics the old topic that it continues, and the warning if it was recreated
+    /// itself.
+    pub(crate) async fn load_move_details(
+        &self,
+        groups: &[TopicId],
+    ) -> Result<BTreeMap<TopicId, MoveDetails>, Failure> {
+        let mut details = BTreeMap::new();
+        if !groups.is_empty() {
+            let offers = self.notices().list_offers().await?;
+            for &topic in groups {
+                let replaced = self.find_warning(topic, &offers).await?.map(Box::new);
+                let replaces = self.find_old_topic(topic, &offers).await?.map(Box::new);
+                details.insert(topic, MoveDetails { replaced, replaces });
             }
-            let earlier = self.list_earlier_topics(view.id).await?;
-            self.count_earlier(view, earlier).await?;
         }
-        Ok(())
+        Ok(details)
     }
 
     /// Lists the topics whose posts are shown among those of `topic`, newest first.

@@ -6,6 +6,8 @@
 mod earlier;
 mod first_messages;
 
+use std::collections::BTreeMap;
+
 use kukuri_domain::TopicId;
 
 use crate::{
@@ -15,29 +17,34 @@ use crate::{
         first_messages::{ReceivedMessages, find, list_received},
     },
     use_cases::context::{Running, Stored},
-    views::{TalkView, TopicView},
+    views::{TalkView, topic_parts::TopicState},
 };
 
+/// The view of each talk by its topic, with the earlier talks whose posts it shows.
+pub(crate) type TalkDetails = BTreeMap<TopicId, (TalkView, Vec<TopicId>)>;
+
 impl Running {
-    /// Adds where each talk stands to views that already say which of them are talks.
-    pub(crate) async fn add_talk_states(&self, topics: &mut [TopicView]) -> Result<(), Failure> {
-        if topics.iter().all(|topic| topic.talk.is_none()) {
-            return Ok(());
+    /// Like [`Stored::load_talk_details`], and says where each talk stands, which only a running node knows.
+    pub(crate) async fn load_talk_details(
+        &self,
+        topics: &[TopicState],
+    ) -> Result<TalkDetails, Failure> {
+        let mut details = self.stored.load_talk_details(topics).await?;
+        if details.is_empty() {
+            return Ok(details);
         }
-        let ids: Vec<TopicId> = topics.iter().map(|topic| topic.id).collect();
-        let joined = self
+        let running = self
             .talks
-            .list_joined(|talk| ids.contains(&talk.topic))
+            .list_joined(|talk| details.contains_key(&talk.topic))
             .await?;
-        for topic in topics {
-            let joined = joined.iter().find(|joined| joined.talk.topic == topic.id);
-            if let Some((talk, joined)) = topic.talk.as_mut().zip(joined) {
+        for joined in &running {
+            if let Some((talk, _)) = details.get_mut(&joined.talk.topic) {
                 talk.has_come = Some(joined.has_other());
                 talk.is_over = joined.is_over();
                 talk.has_lost_device = joined.has_lost_device();
                 talk.hold = self.talks.hold_of(joined).await?;
                 if let Some(mailboxes) = &self.stored.mailboxes {
-                    let sent = mailboxes.list_deposited_messages(topic.id).await;
+                    let sent = mailboxes.list_deposited_messages(joined.talk.topic).await;
                     for message in &mut talk.lines {
                         message.is_in_mailbox = message.author.pubkey == self.stored.profile.author
                             && sent
@@ -50,18 +57,22 @@ impl Running {
                 }
             }
         }
-        Ok(())
+        Ok(details)
     }
 }
 
 impl Stored {
-    /// Adds the other person to the view of each talk, and counts the posts of the earlier talks with them.
-    pub(crate) async fn add_talks(&self, topics: &mut [TopicView]) -> Result<(), Failure> {
+    /// Returns the other person and the first messages for those of `topics` that are talks.
+    pub(crate) async fn load_talk_details(
+        &self,
+        topics: &[TopicState],
+    ) -> Result<TalkDetails, Failure> {
         let talks = all_talks(self.store.as_ref()).await?;
         let messages = list_received(self.store.as_ref()).await?;
-        for topic in topics.iter_mut() {
+        let mut details = TalkDetails::new();
+        for topic in topics {
             if let Some(talk) = talks.iter().find(|talk| talk.topic == topic.id) {
-                topic.talk = Some(TalkView {
+                let view = TalkView {
                     with: self.get_profile(talk.person).await?.author,
                     has_come: None,
                     is_over: false,
@@ -69,14 +80,14 @@ impl Stored {
                     words: None,
                     message: find(&messages, talk.person, talk.topic)
                         .and_then(ReceivedMessages::summary)
-                        .filter(|_| topic.posts == 0),
+                        .filter(|_| topic.summary.posts == 0),
                     lines: self.list_first_messages(&messages, talk).await?,
                     hold: None,
-                });
+                };
                 let earlier = self.list_earlier_talks(talk, &talks).await?;
-                self.count_earlier(topic, earlier).await?;
+                details.insert(topic.id, (view, earlier));
             }
         }
-        Ok(())
+        Ok(details)
     }
 }

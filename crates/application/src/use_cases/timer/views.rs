@@ -4,10 +4,11 @@
 
 mod missed;
 
+use std::collections::BTreeMap;
+
 use kukuri_domain::{
     EntryKey, SignedEvent, TopicId,
     timer::{TIMER_KEY, Timer},
-    topic::Visibility,
 };
 
 use super::NOTICES;
@@ -16,7 +17,7 @@ use crate::{
     catalogue::problems::PostProblem,
     engine::TopicHandle,
     use_cases::context::Stored,
-    views::{TimerView, TopicView},
+    views::{TimerView, topic_parts::TimerDetails},
 };
 
 impl Stored {
@@ -46,17 +47,21 @@ impl Stored {
         Ok(timer)
     }
 
-    /// Adds the timer and its notices to the view of each private topic.
-    pub(crate) async fn add_timers(&self, views: &mut [TopicView]) -> Result<(), Failure> {
-        let is_private = |view: &TopicView| view.visibility == Visibility::Private;
-        if !views.iter().any(is_private) {
-            return Ok(());
+    /// Returns the timer and its notices for each of these private topics.
+    pub(crate) async fn load_timer_details(
+        &self,
+        private: &[TopicId],
+    ) -> Result<BTreeMap<TopicId, TimerDetails>, Failure> {
+        let mut timers = BTreeMap::<TopicId, TimerDetails>::new();
+        if private.is_empty() {
+            return Ok(timers);
         }
         let mut all = self.book.record(NOTICES).await?.unwrap_or_default();
-        for view in views.iter_mut().filter(|view| is_private(view)) {
-            let notices = all.remove(&view.id).unwrap_or_default();
-            view.expired_unconfirmed = notices.expired_unconfirmed;
-            let Some(write) = self.find_timer_write(view.id).await? else {
+        for &topic in private {
+            let details = timers.entry(topic).or_default();
+            let notices = all.remove(&topic).unwrap_or_default();
+            details.expired_unconfirmed = notices.expired_unconfirmed;
+            let Some(write) = self.find_timer_write(topic).await? else {
                 continue;
             };
             let timer = Box::new(TimerView {
@@ -70,15 +75,15 @@ impl Stored {
             // for the events that were written here.
             let id = write.id();
             let is_new = notices.seen_change != Some(id)
-                && self.store.written_here(view.id, vec![id]).await?.is_empty();
+                && self.store.written_here(topic, vec![id]).await?.is_empty();
             if is_new {
                 let mut change = timer.clone();
-                change.missed_posts = self.list_missed_posts(view.id).await?;
-                view.timer_change = Some(change);
+                change.missed_posts = self.list_missed_posts(topic).await?;
+                details.change = Some(change);
             }
-            view.timer = (timer.duration_ms > 0).then_some(timer);
+            details.current = (timer.duration_ms > 0).then_some(timer);
         }
-        Ok(())
+        Ok(timers)
     }
 
     async fn find_timer_write(&self, topic: TopicId) -> Result<Option<SignedEvent>, Failure> {

@@ -1,4 +1,7 @@
-//! What a topic is called on the screen: its spelling, or the user's nickname for it.
+//! The title of a topic, which front ends show in place of its name.
+//!
+//! A name is normalised, so that `Rust` and `rust` are one topic. The *original title* is the name as somebody spelled
+//! it, or the other person's name in a talk. The user may have chosen another title, such as a nickname.
 //!
 //! Must never change the name by which requests find a topic.
 
@@ -8,62 +11,62 @@ use crate::{
     Failure,
     engine::topic_names::{SPELLING_KEY, spelling_of},
     ports::founded_name,
-    use_cases::{context::Stored, preferences::Named, scope::Scope},
-    views::{Standing, TopicView},
+    use_cases::{
+        context::Stored,
+        preferences::{Named, Names},
+        scope::Scope,
+    },
+    views::{Standing, TalkView, topic_parts::TopicState},
 };
 
 impl Stored {
-    /// Adds the titles and the notification level to views that already say which of them are talks.
-    pub(super) async fn add_titles(&self, views: &mut [TopicView]) -> Result<(), Failure> {
-        let preferences = self.preferences().await?;
-        let names = preferences.names().await?;
-        let choices = preferences.choices().await?;
-        self.load_founded_names(views).await?;
-        for view in views {
-            let name = view.name.to_string();
-            let (original, own) = match (&view.talk, view.visibility) {
-                (Some(talk), _) => (
-                    talk.with.name.clone().unwrap_or(name),
-                    names.get(Named::Person(talk.with.pubkey)),
-                ),
-                (None, Visibility::Public) => {
-                    let mut typed = vec![names.get(Named::Spelling(view.id))];
-                    if view.founder.is_some() {
-                        let source = self.load_source(view.id, &view.name, Scope::Circle);
-                        let circle = source.await?.circle;
-                        typed.insert(0, circle.and_then(|it| it.page().spelling.clone()));
-                    }
-                    let mut typed = typed.iter().flatten();
-                    let spelling = typed.find_map(|typed| spelling_of(&view.name, typed));
-                    (spelling.unwrap_or(name), names.get(Named::Topic(view.id)))
-                }
-                (None, Visibility::Private) => {
-                    let founded = self.founded_names.get(view.id);
-                    let founded = founded.unwrap_or_else(|| view.name.clone());
-                    let renamed = (founded != view.name).then_some(name);
-                    let nickname = names.get(Named::Topic(view.id));
-                    (
-                        self.spell_name(view.id, &founded).await?,
-                        nickname.or(renamed),
-                    )
-                }
-            };
-            let title = own.unwrap_or_else(|| original.clone());
-            view.original_title = (title != original).then_some(original);
-            view.title = Some(title);
-            view.notify = Some(choices.level(view.id, view.visibility));
+    /// Returns the original title, and the one that the user has chosen, if any.
+    pub(super) async fn find_titles(
+        &self,
+        topic: &TopicState,
+        talk: Option<&TalkView>,
+        has_founder: bool,
+        names: &Names,
+    ) -> Result<(String, Option<String>), Failure> {
+        let name = topic.name.to_string();
+        if let Some(talk) = talk {
+            let nickname = names.get(Named::Person(talk.with.pubkey));
+            return Ok((talk.with.name.clone().unwrap_or(name), nickname));
         }
-        Ok(())
+        let nickname = names.get(Named::Topic(topic.id));
+        if topic.visibility == Visibility::Private {
+            // The topic may have another name on this profile than its founder gave it. That counts as a nickname.
+            let founded = self.founded_names.get(topic.id);
+            let founded = founded.unwrap_or_else(|| topic.name.clone());
+            let renamed = (founded != topic.name).then_some(name);
+            let original = self.spell_name(topic.id, &founded).await?;
+            return Ok((original, nickname.or(renamed)));
+        }
+        // In a community, the spelling on its page comes before the one that the user typed.
+        let mut typed = vec![names.get(Named::Spelling(topic.id))];
+        if has_founder {
+            let source = self.load_source(topic.id, &topic.name, Scope::Circle);
+            let circle = source.await?.circle;
+            typed.insert(0, circle.and_then(|it| it.page().spelling.clone()));
+        }
+        let mut typed = typed.iter().flatten();
+        let spelling = typed.find_map(|typed| spelling_of(&topic.name, typed));
+        Ok((spelling.unwrap_or(name), nickname))
     }
 
-    async fn load_founded_names(&self, views: &[TopicView]) -> Result<(), Failure> {
-        let is_unknown = |view: &TopicView| {
-            // A device that was never let in has no log.
-            let has_log = matches!(view.standing, None | Some(Standing::In | Standing::Out));
-            let is_group = view.visibility == Visibility::Private && view.talk.is_none();
-            is_group && has_log && self.founded_names.get(view.id).is_none()
-        };
-        if !views.iter().any(is_unknown) {
+    /// Reads from the membership logs the names under which `groups` were founded, unless the cache has them. `groups`
+    /// are those of `topics` that are private and not talks.
+    pub(super) async fn cache_founded_names(
+        &self,
+        topics: &[TopicState],
+        groups: &[TopicId],
+    ) -> Result<(), Failure> {
+        let is_any_missing = topics.iter().any(|topic| {
+            // A device that was never let in has no log, so reading the logs would not find the name.
+            let has_log = matches!(topic.standing, None | Some(Standing::In | Standing::Out));
+            groups.contains(&topic.id) && has_log && self.founded_names.get(topic.id).is_none()
+        });
+        if !is_any_missing {
             return Ok(());
         }
         for group in self.book.groups().await? {
@@ -77,7 +80,7 @@ impl Stored {
         Ok(())
     }
 
-    /// The name under which a private topic was founded, as its maker spelled it.
+    /// Returns the name of a private topic as its founder spelled it, which an entry of the topic records.
     async fn spell_name(&self, topic: TopicId, founded: &TopicName) -> Result<String, Failure> {
         let key = EntryKey::new(SPELLING_KEY).map_err(Failure::unexpected)?;
         let stored = self.store.entries_of(topic, vec![key]).await?.pop();

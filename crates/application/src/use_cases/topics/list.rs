@@ -58,26 +58,19 @@ impl Running {
     pub(crate) async fn list_topic_views(&self) -> Result<Vec<TopicView>, Failure> {
         let mut topics = self.engine.all_topics().await;
         topics.retain(|topic| !topic.keys().is_of_devices());
-        let views = stream::iter(topics)
-            .map(|handle| async move { self.engine.skip_ended(handle.view().await) });
-        let views: Vec<Option<TopicView>> = views.buffered(VIEWS_AT_ONCE).try_collect().await?;
-        let mut views = Vec::from_iter(views.into_iter().flatten());
-        self.describe_topics(&mut views).await?;
-        Ok(views)
+        let states = stream::iter(topics)
+            .map(|handle| async move { self.engine.skip_ended(handle.state().await) });
+        let states: Vec<Option<_>> = states.buffered(VIEWS_AT_ONCE).try_collect().await?;
+        let states = Vec::from_iter(states.into_iter().flatten());
+        self.build_topic_views(states).await
     }
 }
 
 impl Stored {
     pub(crate) async fn list_topic_views(&self) -> Result<Vec<TopicView>, Failure> {
-        let mut views = Vec::new();
-        for topic in self.list_joined().await? {
-            let is_private = topic.visibility == Visibility::Private;
-            if !(is_private && topic.name.is_of_devices()) {
-                views.push(self.build_topic_view(topic).await?);
-            }
-        }
-        self.complete_topic_views(&mut views).await?;
-        Ok(views)
+        let mut topics = self.list_joined().await?;
+        topics.retain(|it| !(it.visibility == Visibility::Private && it.name.is_of_devices()));
+        self.build_topic_views(topics).await
     }
 }
 

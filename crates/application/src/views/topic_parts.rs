@@ -1,0 +1,119 @@
+//! The parts of a [`TopicView`], and the one function that builds it from them.
+//!
+//! [`TopicState`] comes from the engine, or from the database while no node is running. [`TopicDetails`] comes from
+//! the services above the engine, and `use_cases::topic_views` collects it. [`TopicView`] documents the fields.
+
+use kukuri_domain::{
+    ClockView, Epoch, TopicId, TopicKeys, TopicName, peer::ConnectionState, topic::Visibility,
+};
+
+use super::{
+    AuthorView, Counters, FlowView, InStepView, LimitsView, MailboxView, NotifyLevel,
+    OutOfStepView, ReplacedView, ReplacesView, StalledView, Standing, TalkView, TimerView,
+    TopicView,
+};
+use crate::ports::TopicSummary;
+
+/// A topic with the counts of its stored events.
+pub(crate) struct TopicState {
+    pub name: TopicName,
+    pub id: TopicId,
+    pub visibility: Visibility,
+    pub epoch: Epoch,
+    pub standing: Option<Standing>,
+    pub summary: TopicSummary,
+    pub limits: Option<LimitsView>,
+    pub activity: Activity,
+}
+
+/// The part that only the topic's actor knows. It is empty while no node is running.
+#[derive(Default)]
+pub(crate) struct Activity {
+    pub state: Option<ConnectionState>,
+    pub neighbours: usize,
+    pub fingerprint: Option<String>,
+    pub in_step: Vec<InStepView>,
+    pub out_of_step: Vec<OutOfStepView>,
+    pub stalled: Option<StalledView>,
+    pub clock: ClockView,
+    pub counters: Counters,
+    pub flow: FlowView,
+}
+
+/// The part that the services know. It is empty in the engine's own views, such as that of `explain`.
+#[derive(Default)]
+pub(crate) struct TopicDetails {
+    pub talk: Option<TalkView>,
+    pub founder: Option<AuthorView>,
+    pub moves: MoveDetails,
+    pub mailbox: Option<Box<MailboxView>>,
+    pub timer: TimerDetails,
+    pub title: Option<String>,
+    pub original_title: Option<String>,
+    pub notify: Option<NotifyLevel>,
+}
+
+/// The links between the old and the new topic, after an owner has recreated a private topic.
+#[derive(Default)]
+pub(crate) struct MoveDetails {
+    pub replaced: Option<Box<ReplacedView>>,
+    pub replaces: Option<Box<ReplacesView>>,
+}
+
+/// The timer of disappearing messages, and its notices for the user.
+#[derive(Default)]
+pub(crate) struct TimerDetails {
+    pub current: Option<Box<TimerView>>,
+    pub change: Option<Box<TimerView>>,
+    pub expired_unconfirmed: u64,
+}
+
+impl TopicView {
+    pub(crate) fn new(topic: TopicState, details: TopicDetails) -> Self {
+        let summary = topic.summary;
+        let activity = topic.activity;
+        let founder = details.founder.as_ref().map(|founder| founder.pubkey);
+        Self {
+            circle_id: founder.map(|key| TopicKeys::of_circle(topic.name.clone(), key).id),
+            name: topic.name,
+            id: topic.id,
+            visibility: topic.visibility,
+            epoch: topic.epoch,
+            standing: topic.standing,
+            limits: topic.limits,
+            talk: details.talk,
+            founder: details.founder,
+            replaced: details.moves.replaced,
+            replaces: details.moves.replaces,
+            mailbox: details.mailbox,
+            timer: details.timer.current,
+            timer_change: details.timer.change,
+            expired_unconfirmed: details.timer.expired_unconfirmed,
+            title: details.title,
+            original_title: details.original_title,
+            notify: details.notify,
+            // Only the list of topics shows the last post, so only that request reads it.
+            last_post: None,
+            posts: summary.posts,
+            unread: summary.unread,
+            late: summary.late,
+            dated_ahead: summary.dated_ahead,
+            last_post_at: summary.last_post_at,
+            complete_since: summary.complete_since(),
+            stored_bytes: summary.bytes,
+            spared_bytes: summary.spared_bytes,
+            current_bytes: summary.current_bytes,
+            ceiling_bytes: summary.bytes_max,
+            state: activity.state,
+            neighbours: activity.neighbours,
+            fingerprint: activity.fingerprint,
+            complete_with: activity.state.and(Some(activity.in_step.len() as u64)),
+            in_step: activity.in_step,
+            out_of_step: activity.out_of_step,
+            stalled: activity.stalled,
+            clock: activity.clock,
+            counters: activity.counters,
+            flow: activity.flow,
+        }
+    }
+}
