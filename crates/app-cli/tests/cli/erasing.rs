@@ -197,3 +197,24 @@ fn slow_an_expired_message_is_in_no_file() {
     family.wait_until_erased();
     assert_eq!(list_marked_answers(&family.ken, &id), [""; 0]);
 }
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_draft_with_a_timer_outlasts_a_restart_and_is_in_no_backup() {
+    let mut family = Family::new();
+    let set_draft = |home: &Home, text: &str| {
+        let draft = json!({ "topic": "family", "text": text });
+        let saved = Script::subscribed(home, &json!({})).call("draft.set", &draft);
+        saved.expect("saved");
+    };
+    ok(&family.ken, &["topic", "timer", "family", "1d"]);
+    set_draft(&family.ken, MARK);
+    family.restart_after("+1m");
+    let topic = json!({ "topic": "family" });
+    let draft = Script::subscribed(&family.ken, &json!({})).call("draft.get", &topic);
+    assert_eq!(draft.expect("read"), MARK);
+    family.check_backup();
+    assert!(has_mark(&family.ken));
+    set_draft(&family.ken, "");
+    until("the mark is in no file", || !has_mark(&family.ken));
+}
