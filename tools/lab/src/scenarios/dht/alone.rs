@@ -1,10 +1,13 @@
 //! A node that is alone in its topics on the large DHT: its traffic, and whether newcomers find it.
 
-use std::{path::Path, time::Duration};
+use std::{collections::BTreeSet, ops::Range, path::Path, time::Duration};
 
 use futures_util::future::try_join_all;
 use kukuri_application::testing::deadline;
-use kukuri_domain::TopicName;
+use kukuri_domain::{
+    TopicKeys, TopicName, UnixMs,
+    directory::{SlotKeys, slots_to_read},
+};
 use kukuri_harness::{
     large_dht::Traffic,
     node::fresh_topic,
@@ -12,6 +15,7 @@ use kukuri_harness::{
     script::unix_ms,
     stats::{Check, Report, Trials},
 };
+use n0_mainline::SigningKey;
 use tokio::time::{Instant, sleep};
 
 use super::{Searches, calling, join_topics, older_program};
@@ -175,6 +179,13 @@ async fn measure(net: &LargeNet, plan: &Plan, program: Option<&Path>) -> anyhow:
     if let Some(steady_ms) = plan.steady_ms {
         let traffic = traffic_over(net, &machine, joined_ms + SETTLE_MS, steady_ms).await?;
         figures.add_steady_state(traffic, steady_ms, plan.mb_a_day_max);
+        let steady = joined_ms + SETTLE_MS..joined_ms + SETTLE_MS + steady_ms;
+        let keys = directory_keys(&topics, &steady);
+        let directories = net.traffic_at(&machine, steady, Some(keys)).await?;
+        figures.remarks.push(format!(
+            "of that, {:.0} MB a day for the members' directories: {directories}",
+            directories.mb_a_day(steady_ms)
+        ));
     }
 
     let alone_until_ms = unix_ms();
@@ -193,6 +204,21 @@ async fn measure(net: &LargeNet, plan: &Plan, program: Option<&Path>) -> anyhow:
         .checks
         .push(Check::new(format!("{bans} bans (none)"), bans == 0));
     Ok(figures)
+}
+
+/// The keys of the directories' slots that a node may read or write in this time.
+fn directory_keys(topics: &[TopicName], span_ms: &Range<u64>) -> Vec<[u8; 32]> {
+    let times = span_ms.clone().step_by(60_000).chain([span_ms.end]);
+    let slots = times.flat_map(|ms| [false, true].map(|it| slots_to_read(UnixMs(ms), it)));
+    let mut keys = BTreeSet::new();
+    for slot in slots.flatten() {
+        for topic in topics {
+            let slot = SlotKeys::derive(&TopicKeys::public(topic.clone()).directory_key, slot);
+            let key = SigningKey::from_bytes(slot.signing_seed());
+            keys.insert(key.verifying_key().to_bytes());
+        }
+    }
+    keys.into_iter().collect()
 }
 
 /// The steady traffic of a node that has a founder in each topic, and so joins twice as many.
