@@ -304,6 +304,17 @@ impl Connections {
         live
     }
 
+    /// The open connections that use a direct path, and also have a path through a relay.
+    pub(crate) fn direct_with_spare_relay(&self) -> Vec<Connection> {
+        let mut live = self.live(|_| true);
+        live.retain(|connection| {
+            let paths = connection.paths();
+            let is_direct = paths.iter().any(|path| path.is_selected() && path.is_ip());
+            is_direct && paths.iter().any(|path| path.is_relay())
+        });
+        live
+    }
+
     /// The peers with an open connection.
     pub(crate) fn peers(&self) -> Vec<EndpointId> {
         let live = self.live(|_| true);
@@ -339,6 +350,11 @@ impl Connections {
 
 /// Pings the peer, and returns whether any packet comes from it in time.
 pub(crate) async fn is_answering(connection: &Connection) -> bool {
+    answers_within(connection, ANSWER_WAIT).await
+}
+
+/// Pings the peer, and returns whether any packet comes from it within `wait`, or a few round trips if that is longer.
+pub(crate) async fn answers_within(connection: &Connection, wait: Duration) -> bool {
     let received = || connection.stats().udp_rx.datagrams;
     let before = received();
     // iroh has no call for a ping. The peer's QUIC acknowledges a datagram, although nobody reads it there.
@@ -346,7 +362,10 @@ pub(crate) async fn is_answering(connection: &Connection) -> bool {
         // A peer that takes no datagrams cannot be asked.
         return connection.close_reason().is_none();
     }
-    tokio::time::sleep(ANSWER_WAIT.max(round_trip(connection) * ANSWER_ROUND_TRIPS)).await;
+    let deadline = Instant::now() + wait.max(round_trip(connection) * ANSWER_ROUND_TRIPS);
+    while received() == before && Instant::now() < deadline {
+        tokio::time::sleep(ANSWER_WAIT).await;
+    }
     received() > before
 }
 

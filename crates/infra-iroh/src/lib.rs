@@ -42,6 +42,7 @@ mod pending_dials;
 mod ranking;
 mod serving;
 mod shares;
+mod silent_paths;
 mod stream;
 mod sync;
 mod tasks;

@@ -63,6 +63,7 @@ use crate::{
     meters::{self, LibraryCounter, SyncMeter},
     serving::STREAMS_PER_CONNECTION_MAX,
     shares::EXCHANGES_PER_PEER_MAX,
+    silent_paths::close_silent_paths,
     sync::{PeerClocks, SyncClient, SyncServer},
     tasks::Tasks,
     topics::{Topic, Topics},
@@ -188,6 +189,7 @@ impl Network {
                 https: config.https.clone(),
             };
             tasks.spawn(checks.run());
+            tasks.spawn(close_silent_paths(connections.clone()));
         }
         let kept = |dialler, alpn, at_once| {
             KeptConnections::new(dialler, alpn, at_once, connections.clone(), tasks.clone())
