@@ -238,43 +238,45 @@ impl Client {
 
     /// Makes a request, and records under the browser's name the effects that outlast its session: invites, and changes
     /// to a topic's mailbox (the Nostr relays that store its messages). The user can undo those if the phone is lost.
-    async fn call_recording(
-        &self,
-        browser: &BrowserId,
+    fn call_recording<'a>(
+        &'a self,
+        browser: &'a BrowserId,
         request: Request,
-    ) -> Result<Value, Failure> {
-        let node = || self.local()?.node();
-        let by = Some(browser);
-        let span = error_span!("request", method = %request.method());
-        Ok(match request {
-            Request::MailboxAdd { topic, relays } => {
-                let adding = node()?.add_relays(&topic, &relays, by);
-                json!(adding.instrument(span).await?)
-            }
-            Request::MailboxAnswer {
-                topic,
-                accept,
-                relays,
-            } => {
-                let answering = node()?.answer_proposal(&topic, accept, &relays, by);
-                json!(answering.instrument(span).await?)
-            }
-            Request::MailboxDrop { topic, relays } => {
-                let dropping = node()?.drop_relays(&topic, &relays, by);
-                json!(dropping.instrument(span).await?)
-            }
-            Request::MailboxReplace { topic } => {
-                let replacing = node()?.replace_relays(&topic, by);
-                json!(replacing.instrument(span).await?)
-            }
-            // Writing this key directly would propose relays to the members, without a record that this browser did it.
-            Request::KvWrite { writes, .. }
-                if writes.iter().any(|it| it.key.as_str() == PROPOSAL_KEY) =>
-            {
-                let method = format!("kv.write {PROPOSAL_KEY}");
-                return Err(BrowserProblem::MethodNotForBrowser { method }.into());
-            }
-            request => self.call_recording_invites(browser, request).await?,
+    ) -> Pending<'a, Value> {
+        Box::pin(async move {
+            let node = || self.local()?.node();
+            let by = Some(browser);
+            let span = error_span!("request", method = %request.method());
+            Ok(match request {
+                Request::MailboxAdd { topic, relays } => {
+                    let adding = node()?.add_relays(&topic, &relays, by);
+                    json!(adding.instrument(span).await?)
+                }
+                Request::MailboxAnswer {
+                    topic,
+                    accept,
+                    relays,
+                } => {
+                    let answering = node()?.answer_proposal(&topic, accept, &relays, by);
+                    json!(answering.instrument(span).await?)
+                }
+                Request::MailboxDrop { topic, relays } => {
+                    let dropping = node()?.drop_relays(&topic, &relays, by);
+                    json!(dropping.instrument(span).await?)
+                }
+                Request::MailboxReplace { topic } => {
+                    let replacing = node()?.replace_relays(&topic, by);
+                    json!(replacing.instrument(span).await?)
+                }
+                // Writing this key directly would propose relays to the members, without a record that this browser did it.
+                Request::KvWrite { writes, .. }
+                    if writes.iter().any(|it| it.key.as_str() == PROPOSAL_KEY) =>
+                {
+                    let method = format!("kv.write {PROPOSAL_KEY}");
+                    return Err(BrowserProblem::MethodNotForBrowser { method }.into());
+                }
+                request => self.call_recording_invites(browser, request).await?,
+            })
         })
     }
 
