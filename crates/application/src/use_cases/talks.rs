@@ -1,16 +1,17 @@
 //! Direct messages, called *talks* in the code, and personal invites to other private topics (ADR 0044).
 //!
 //! **Two people have one talk, even if both ask at the same time.** A talk is a private topic of two. No server can
-//! deliver its invite, so the invite travels as a *request*: an event in a topic that both share, sealed so that only
-//! the other person can open it.
+//! deliver its invite, so the invite travels as a *request*: an event in a topic that both share, *sealed* (encrypted)
+//! so that only the other person can read it.
 //!
 //! 1. Ann asks. [`Talks::open`] founds the topic, `carriers` chooses the shared topics, and `inviting` sends the
-//!    request with a ticket. `resending` renews it until the talk opens.
+//!    request with a *ticket*, the secret text of an invite. `resending` renews it until the talk opens.
 //! 2. Bob's node stores the request (`engine::requests`), and `requests` lists it for him. If he has asked Ann too,
 //!    `resolving` merges the two talks without asking him.
 //! 3. Bob accepts ([`Talks::accept`]). His device now waits until one of Ann's lets it in.
-//! 4. The talk *opens* when that happens: when the two devices meet, or through a shared mailbox (`opening`). `joined`
-//!    tells which of these phases a talk is in.
+//! 4. Ann's device lets Bob's in when the two are online together, or through a shared mailbox (`opening`). Both people
+//!    are now members, and the talk has *opened*. The word never means that somebody has read it. `joined` tells which
+//!    of these phases a talk is in.
 //!
 //! # The three forms of a message
 //!
@@ -22,14 +23,14 @@
 //!   device (`answering`). It is plain text, because it must fit a first message.
 //! - A **first message** is a copy of the text of a post or an unsent message. It travels sealed through a shared
 //!   private topic, as the request does, so that the other person can read it before step 4 (`first_messages`). Each
-//!   side can send 20, and `holds` keeps them back while a thief could open them.
+//!   side can send 20, and `holds` keeps them on the device while a thief could decrypt them.
 //!
 //! When the talk opens, Bob's node posts each unsent message, and the two exchange their posts. Each node deletes a
 //! first message when its post arrives. All forms of a message have the same author and millisecond, which is how they
 //! are matched.
 //!
-//! The notes to self are a talk with oneself (`to_self`). `losses` replaces a talk after a theft, `originals` carries a
-//! deletion over to a merged talk, `names` keeps the names with `@` for talks, and `views` adds all this to a topic's
+//! The *notes* (`@me`) are a talk with oneself (`to_self`). `losses` replaces a talk after a theft, `originals` carries
+//! a deletion over to a merged talk, `names` keeps the names with `@` for talks, and `views` adds all this to a topic's
 //! view.
 //!
 //! Must never reveal that a request was declined, never repeat a request within a day, and never give up by itself a
@@ -108,17 +109,18 @@ impl Talks {
         }
     }
 
-    /// Returns the talk with a person. The talk with oneself is the notes.
+    /// Returns the talk with a person. If that person is the user, it returns the notes.
     ///
-    /// If the person has sent a request for a first talk or a new one, this accepts it. Otherwise it returns the
-    /// current talk. If there is none, or it is over, this founds one and sends a request. `through_public` allows that
-    /// request to go through a public topic which a thief is known to read.
+    /// If the person has sent a request to talk, even one that would replace the current talk, this accepts it.
+    /// Otherwise it returns the current talk. If there is none, or it is over, this founds one and sends a request.
+    /// `through_public` allows that request to go through a public topic which a thief is known to read.
     pub(crate) async fn open(
         &self,
         person: AuthorId,
         through_public: bool,
     ) -> Result<TopicHandle, Failure> {
         let _one_at_a_time = self.opening.lock().await;
+        // Right after a start, this waits until the joined topics run.
         self.engine.all_topics().await;
         self.resume_talks_with(person).await?;
         if person == self.me() {
@@ -165,6 +167,8 @@ impl Talks {
     ) -> Result<TopicHandle, Failure> {
         let _one_at_a_time = self.opening.lock().await;
         let request = self.received(id).await?;
+        // A request to replace an existing talk may come from a thief of the sender's device. It is refused here, and
+        // the user accepts it by `open` instead.
         if request.begins_anew(&all_talks(self.ports.store.as_ref()).await?) {
             return Err(TalkProblem::BeginsAnew.into());
         }
@@ -186,7 +190,7 @@ impl Talks {
         Ok(self.local().answer(&received, answer).await?)
     }
 
-    /// Lists the running talks that `is_wanted` selects, each with its phase.
+    /// Lists the talks that run on this device and that `is_wanted` selects, each with its phase.
     pub(crate) async fn list_joined(
         &self,
         is_wanted: impl Fn(&Talk) -> bool,
@@ -341,6 +345,7 @@ impl Talks {
         Ok(())
     }
 
+    /// Finds a received request that has not expired.
     async fn received(&self, id: EventId) -> Result<ReceivedRequest, Failure> {
         let now = self.now();
         let all = all_received(self.ports.store.as_ref()).await?;

@@ -1,8 +1,9 @@
-//! Unsent messages: what the user writes in a talk that they have accepted, before it has let this device in.
+//! Keeps the *unsent messages*: those that the user writes after accepting a direct message (a *talk*), and before the
+//! other person's device has let this one in.
 //!
-//! The talk's topic takes no post from this device yet, so each message is stored as a local entry, and posted when the
-//! talk opens. Must never lose a message, nor post one twice: its entry is deleted only after its post is stored, and
-//! posting it again makes the same event.
+//! The talk's topic takes no post from this device yet, so each message is stored as a *local entry*, a key-value entry
+//! that never leaves the device. It is posted once the device is a member. Must never lose a message, nor post one
+//! twice: its entry is deleted only after its post is stored, and posting it again makes the same event.
 
 use kukuri_domain::{EventId, SignedEvent, TopicId, UnixMs, event::Draft};
 
@@ -22,8 +23,8 @@ use crate::{
 };
 
 impl Talks {
-    /// Signs an unsent message, if `topic` is a talk in which this device waits. Returns `None` for any other topic.
-    /// `is_plain` says that the message has no files, and is no reply or quote; only such a message can wait.
+    /// Signs an unsent message, if `topic` is a talk that has not let this device in yet. Returns `None` for any other
+    /// topic. `is_plain` says that the message has no files, and is no reply or quote; only such a message can wait.
     pub(crate) async fn sign_unsent(
         &self,
         topic: &TopicHandle,
@@ -98,8 +99,8 @@ impl Talks {
         Ok(Some(message.id().unwrap_or(id)))
     }
 
-    /// Posts the messages whose talk has let this device in, and deletes those of a talk that the user has left.
-    /// The caller holds `opening`.
+    /// Posts the messages whose talk has let this device in, and deletes those of a talk that the user has left. The
+    /// caller holds the lock `opening`.
     pub(super) async fn post_unsent(&self) -> Result<(), Failure> {
         let store = self.ports.store.as_ref();
         let messages = all_unsent(store).await?;
@@ -113,6 +114,8 @@ impl Talks {
                 .filter(|talk| message.is_in(talk))
                 .filter_map(|talk| self.engine.topic(&talk.topic))
                 .find(|topic| standing_in(topic) == Some(Standing::In));
+            // `post` is `None` if the user has deleted the message. `talk` is `None` if the message waits for the next
+            // talk with that person.
             let is_done = match (open, message.talk) {
                 (Some(topic), _) => {
                     if let Some(post) = &message.post {
@@ -152,7 +155,8 @@ impl Talks {
         let Some(group) = topic.group().filter(|_| is_waiting) else {
             return Ok(None);
         };
-        // A device that is a member also stands as waiting while it checks a further ticket. It can post as usual.
+        // A device that is already a member also has the standing `Waiting` while it tries another invite. It can post
+        // as usual.
         if group.roster().await?.is_in {
             return Ok(None);
         }
@@ -179,6 +183,7 @@ impl Talks {
     }
 }
 
+/// Says whether this device is a member of a private topic, waits to be let in, or is out. `None` in a public topic.
 pub(super) fn standing_in(topic: &TopicHandle) -> Option<Standing> {
     topic.group().map(GroupHandle::standing)
 }

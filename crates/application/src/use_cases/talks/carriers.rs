@@ -1,8 +1,10 @@
-//! Chooses the *carriers* of a request: the shared topics through which it travels to a person.
+//! Chooses the *carriers* of a request: the shared topics through which it travels to a person. A *request* is an
+//! invite to a direct message (a *talk*) or to another private topic, encrypted for that person's account key.
 //!
-//! Must never choose a public topic if the two share a private one. A removed device keeps the person's identity and
-//! can open their requests, but gets no new events of a private topic. Must never choose a topic that the [`Gate`] has
-//! closed, which it does where a thief of either person may still read.
+//! Must never choose a public topic if the two share a private one. A stolen device keeps the account key after its
+//! removal, so it could decrypt a request in a public topic, but it gets no new events of a private one. Must never
+//! choose a topic that a thief of either person may still read. The [`Gate`] knows those topics, and calls them
+//! *closed* and the others *open*.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -30,11 +32,12 @@ pub(super) struct Carriers {
 
 /// The result of choosing carriers for one person.
 pub(super) enum Route {
-    /// These topics carry it.
+    /// These topics carry the request.
     Through(Vec<Carrier>),
     /// The two share private topics, and a thief may read each.
     Closed,
-    /// They share only public topics, and a thief has the identity of one of them. The user must agree to send it.
+    /// They share only public topics, and a thief has the account key of one of the two people. The user must agree
+    /// before the request is sent.
     Exposed(Vec<Carrier>),
     /// They share no topic.
     None,
@@ -42,7 +45,7 @@ pub(super) enum Route {
 
 impl Route {
     /// Returns the carriers for a request that the user makes now. An empty list means that the request must wait for a
-    /// safe topic.
+    /// topic that no thief can read. `through_public` says that the user has agreed to an `Exposed` route.
     pub(super) fn choose(self, through_public: bool) -> Result<Vec<Carrier>, TalkProblem> {
         match self {
             Self::Through(carriers) => Ok(carriers),
@@ -169,8 +172,9 @@ impl Carriers {
         })
     }
 
-    /// Chooses the carriers of a talk's first messages. `is_empty` says that the seal has only deletions and no text,
-    /// so it may go through a topic that a thief reads.
+    /// Chooses the carriers of a talk's *first messages*, the encrypted copies of what the user writes before both
+    /// people are members. `is_empty` says that the event lists only deletions and has no text, so it may go through a
+    /// topic that a thief reads.
     pub(super) fn for_first_messages(&self, person: AuthorId, is_empty: bool) -> Vec<Carrier> {
         match self.private_route_to(person) {
             Some(Route::Through(carriers)) => carriers,
@@ -179,7 +183,7 @@ impl Carriers {
         }
     }
 
-    /// All private topics that may carry something for the person.
+    /// Lists the private topics that the user shares with the person, and that no thief of either can read.
     pub(super) fn list_open(&self, person: AuthorId) -> Vec<Carrier> {
         let shared = self.private(person).into_iter();
         shared
@@ -189,7 +193,7 @@ impl Carriers {
     }
 
     /// Whether the person's own node would have chosen the topic `through` for a request. A request that came through
-    /// any other topic may be from a thief of their identity.
+    /// any other topic may be from a thief who has their account key.
     pub(super) fn is_expected(&self, person: AuthorId, through: TopicId) -> bool {
         let private = self.private(person);
         if private.is_empty() {
@@ -200,7 +204,7 @@ impl Carriers {
             .any(|one| one.topic.keys().id == through && self.is_open(one, person))
     }
 
-    /// Whether a private topic may carry something for the person.
+    /// Whether no thief of the user or of the person can read this private topic, as far as this device knows.
     pub(super) fn is_open(&self, carrier: &Carrier, person: AuthorId) -> bool {
         self.gate.is_open(carrier.topic.keys().id, person)
     }
@@ -219,6 +223,7 @@ impl Carriers {
     fn private(&self, person: AuthorId) -> Vec<&Carrier> {
         let shared = self.topics.iter().filter(|one| one.has_member(person));
         shared
+            // The safeguard is always on, except in simulations.
             .filter(|_| Safeguard::PrivateRequests.is_on())
             .collect()
     }

@@ -1,10 +1,13 @@
-//! Sends first messages: copies of what the user wrote in a talk that has not opened, sealed for the other person.
+//! Sends *first messages*: copies of what the user writes in a direct message (a *talk*) before both people are its
+//! members, which is when the talk *opens*. Until then no post can pass between the two. So the copies are encrypted
+//! for the other person, and travel through private topics that both are in, the *carriers*. They expire with the
+//! *request*, the invite to the talk.
 //!
 //! One event has all of the user's messages, so each new message, edit or deletion sends the whole list again. A
 //! background task *reviews* the talks after each change: it sends what has changed, and deletes the received first
 //! messages whose posts have arrived.
 //!
-//! Must never send them through a public topic, where a removed device of either person could open them.
+//! Must never send them through a public topic, where a removed device of either person could decrypt them.
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
@@ -37,8 +40,8 @@ const RECHECK: Duration = Duration::from_secs(60);
 /// The number of newest own posts that are read to build the first messages of a talk.
 const POSTS_READ_MAX: u32 = 1_000;
 
-/// The last sending of each talk. Expendable: without it the messages are sent once more, which the receiver does not
-/// notice.
+/// The last sending of each talk. A damaged record counts as empty. The messages are then sent once more, which the
+/// receiver does not notice.
 const SENDINGS: RecordKey<BTreeMap<TopicId, Sending>> = record_key("talks/sent-lines").expendable();
 
 /// The record of a sending, which outlasts a restart. Without it each start would send the same messages again, and
@@ -56,7 +59,7 @@ struct Sending {
 #[derive(Clone)]
 pub(crate) struct Sent {
     pub(crate) to: AuthorId,
-    /// The end of the request, at which the messages end too, and the messages.
+    /// The time at which the request and the messages expire, and the messages themselves.
     content: (UnixMs, Sealed),
     /// The event that has them in each carrier.
     pub(crate) events: Vec<(TopicId, EventId)>,
@@ -115,6 +118,8 @@ impl Talks {
             return Ok(None);
         }
         let (messages, _) = self.own_messages(&joined.talk).await?;
+        // If the talk has no valid request, that has either expired, or has not been sent because a thief may read
+        // every topic that could carry it.
         if joined.request_ends_at.is_none() {
             let mut sent = all_sent(self.ports.store.as_ref()).await?.into_iter();
             let waits = sent.any(|it| it.topic == joined.talk.topic && it.waits_for_safe_topic());
@@ -159,8 +164,8 @@ impl Talks {
         Ok(talks)
     }
 
-    /// Tidies the received first messages, and sends the own ones. Returns whether any are held back because of a lost
-    /// device.
+    /// Deletes the received first messages that are no longer needed, and sends those of the user. Returns whether any
+    /// are held back because of a lost device.
     async fn review_first_messages(&self, announced: &mut Announced) -> Result<bool, Failure> {
         self.engine.all_topics().await;
         let talks = self.list_joined(|_| true).await?;
@@ -183,8 +188,8 @@ impl Talks {
         Ok(is_held)
     }
 
-    /// Deletes the received first messages whose posts have arrived. Deletes all of them if they have ended, unless
-    /// their talk is joined and still waits to open.
+    /// Deletes the received first messages whose posts have arrived. Deletes all of them if they have expired, unless
+    /// the user has joined their talk and it has not opened yet.
     async fn tidy(
         &self,
         received: &ReceivedMessages,
@@ -197,6 +202,8 @@ impl Talks {
             return Ok(());
         };
         let mut gone = Vec::new();
+        // `read` becomes the newest post up to which the user has seen every message in full, without a cut text or
+        // missing files.
         let mut read = None;
         let mut is_seen = true;
         for (message, post) in received
@@ -271,9 +278,10 @@ impl Talks {
             .for_first_messages(talk.person, messages.messages().is_empty());
         let mut routes = Vec::new();
         for carrier in &carriers {
+            // Mark the carrier as in use, so that the node searches for its members more often.
             carrier.topic.look_at();
-            // While this device waits, the user's other devices cannot get the messages through the talk. So they get a
-            // second copy, sealed for the user.
+            // While this device waits to be let in, the user's other devices cannot get the messages through the talk.
+            // So they get a second copy, encrypted for the user.
             let needs_copy = joined.is_waiting() && carrier.has_several_devices(self.me());
             routes.push((carrier.topic.keys().id, needs_copy));
         }
@@ -291,6 +299,7 @@ impl Talks {
         let mut events = Vec::new();
         for (carrier, (id, needs_copy)) in carriers.iter().zip(routes) {
             let topic = &carrier.topic;
+            // First messages travel in the same kind of encrypted event as an invite.
             let posted = topic.send_invite(talk.person, &text, until).await?;
             events.push((id, posted.event.id()));
             if needs_copy {
@@ -324,6 +333,8 @@ impl Talks {
                 None => gone.push(message.at),
             }
         }
+        // If both people had asked, this talk may have replaced the user's own. `moved_from` names that one until its
+        // posts have been copied here.
         for topic in [Some(talk.topic), talk.moved_from].into_iter().flatten() {
             let page = Page {
                 author: Some(self.me()),

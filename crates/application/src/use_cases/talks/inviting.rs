@@ -1,7 +1,8 @@
-//! Sends requests: to begin a talk, or to join another private topic.
+//! Sends *requests*, which invite one person to a direct message (a *talk*) or to another private topic.
 //!
-//! A request is a ticket that is sealed for one person, and posted in the topics that `carriers` chooses. Must never
-//! send two people the same ticket, or one that works twice: a request cannot be taken back.
+//! A request holds a *ticket*, the secret text of an invite. It is encrypted for that person, and posted in topics that
+//! both are in, its *carriers*. Must never send two people the same ticket, or one that works twice: a request cannot
+//! be taken back.
 
 use std::collections::BTreeSet;
 
@@ -33,8 +34,9 @@ use crate::{
 const RECENT_EVENTS: u32 = 2_000;
 
 impl Talks {
-    /// Founds a private topic and invites the members of `from`, except those in `without`. Returns the
-    /// topic, and each invited person with whether they are connected.
+    /// Founds a private topic and invites the members of `from`, except those in `without`. Returns the topic, and each
+    /// invited person with whether they are connected. `through_public` allows a request to go through a public topic
+    /// although a thief could decrypt it there.
     pub(crate) async fn found_from(
         &self,
         name: &TopicName,
@@ -102,7 +104,8 @@ impl Talks {
         Ok(through.iter().any(|one| one.connected.contains(&person)))
     }
 
-    /// Chooses the carriers of an invite to `topic`: the open talk with `person`, or else the topics that both share.
+    /// Chooses the carriers of an invite to `topic`: the talk with `person` if both are its members, or else the topics
+    /// that both share.
     pub(super) async fn route_of_invite(
         &self,
         person: AuthorId,
@@ -131,7 +134,8 @@ impl Talks {
     }
 
     /// Makes a ticket for one person, and sends it through each carrier. If `through` is empty, it only stores the
-    /// request as waiting for a safe topic. Fails only if it sent nothing. `renewed` is the request that it repeats.
+    /// request as waiting for a topic that no thief can read. Fails only if it sent nothing. `renewed` is the request
+    /// that it repeats.
     pub(super) async fn send_ticket(
         &self,
         person: AuthorId,
@@ -158,6 +162,7 @@ impl Talks {
             return Err(Failure::unexpected("no ticket was made"));
         };
         let is_on_loopback = is_on_loopback(network).await;
+        // Add the network addresses at which the invited person can reach the devices that the ticket names.
         add_addresses(network, &mut ticket.peers, is_on_loopback).await;
         let invite = Some(ticket.secret.key());
         let ticket = ticket.encode(is_on_loopback)?;

@@ -1,6 +1,8 @@
-//! The phase of a joined talk, and what a request of the other person means for it.
+//! Works out the phase of a direct message (a *talk*) that this device has joined, and how to react to a *request*, the
+//! other person's invite to a talk. A request holds a *ticket*, the secret text of the invite, which expires after two
+//! weeks.
 //!
-//! Decides from the talk's membership log, so that all devices of a person agree. Must never write anything.
+//! It decides from the talk's membership log, so that all devices of a person agree. Must never write anything.
 
 use kukuri_domain::{
     AuthorId, EventId, PeerId, TopicId, UnixMs,
@@ -27,14 +29,14 @@ pub(super) enum Phase {
     ///
     /// - Either person has left it, or a third person has used its ticket.
     /// - This device was refused, or has waited for 90 days since the last request.
-    /// - The other person has lost each of their devices in it. The talk is live again if they restore one, and that
-    ///   comes in.
+    /// - The other person has lost each of their devices in it. The talk is live again if they restore a device, and
+    ///   that device is let in.
     Over,
-    /// This person founded it, and the other has not joined.
+    /// The user has founded it, and the other person has not joined.
     Unanswered,
     /// This device has accepted the request, and waits to be let in.
     Waiting,
-    /// Both are in.
+    /// Both people are members.
     Live,
 }
 
@@ -43,8 +45,8 @@ pub(super) enum Phase {
 pub(super) enum Reaction {
     /// The request is outdated, or the user's own talk takes precedence. It is marked as answered.
     Dismiss,
-    /// The request is from the second in which the person joined the live talk, so it may be the older of the two. It
-    /// stays unanswered, and counts again when that talk is over.
+    /// The request was sent in the same second in which its sender joined the live talk, so nobody can tell whether it
+    /// is outdated. It stays unanswered, and counts again when that talk is over.
     Ignore,
     /// It brings a new ticket for a talk that the user accepted and was not let into.
     Rejoin,
@@ -59,8 +61,9 @@ pub(crate) struct JoinedTalk {
     pub(crate) talk: Talk,
     pub(super) topic: TopicHandle,
     pub(super) phase: Phase,
-    /// The end of the request, at which the first messages end too. `None` once the talk has opened or is over, and
-    /// when the user's own request has ended.
+    /// The time at which the request expires, and with it the copies of messages that were sent ahead
+    /// (`first_messages`). `None` once both people are members or the talk is over, and when the user's own request has
+    /// expired.
     pub(super) request_ends_at: Option<UnixMs>,
     group: GroupId,
     roster: Roster,
@@ -70,7 +73,7 @@ pub(crate) struct JoinedTalk {
 pub(super) fn reaction(joined: &[JoinedTalk], request: &ReceivedRequest, me: AuthorId) -> Reaction {
     if let Some(same) = joined.iter().find(|one| one.talk.topic == request.topic()) {
         // This device has accepted an earlier request for the same talk, and still waits. It takes the new ticket,
-        // because its own may have ended, and only a member could tell it so.
+        // because the old one may have expired, and only a member could tell it so.
         let mut others = joined
             .iter()
             .filter(|one| one.talk.topic != request.topic());
@@ -82,12 +85,13 @@ pub(super) fn reaction(joined: &[JoinedTalk], request: &ReceivedRequest, me: Aut
     let Some(current) = joined.first() else {
         return Reaction::Offer;
     };
-    // Both times are the other person's, in whole seconds.
+    // Both times come from the other person's clock, in whole seconds, so they can be compared.
     let sent_at = request.sent_at();
     let came_at = current.other_came_at();
     match current.phase {
         _ if came_at.is_some_and(|came_at| sent_at < came_at) => Reaction::Dismiss,
         Phase::Live if came_at == Some(sent_at) => Reaction::Ignore,
+        // Both people have asked. `stays_mine` compares their keys, so that both nodes keep the same talk.
         Phase::Unanswered if current.open_invite().is_some() && stays_mine(me, request.by) => {
             Reaction::Dismiss
         }
@@ -96,8 +100,8 @@ pub(super) fn reaction(joined: &[JoinedTalk], request: &ReceivedRequest, me: Aut
     }
 }
 
-/// Returns the end of a ticket. If that has passed, returns the end that the ticket would have now, had it been renewed
-/// each time.
+/// Returns the time at which a ticket expires. If that has passed, returns the time at which it would expire next, had
+/// it been renewed each time.
 fn next_end(end: UnixMs, now: UnixMs) -> UnixMs {
     let renewals = now
         .0
@@ -106,8 +110,8 @@ fn next_end(end: UnixMs, now: UnixMs) -> UnixMs {
     UnixMs(end.0 + renewals * INVITATION_MS)
 }
 
-/// Whether the other person is a member, but each of their devices in the talk is one that they have removed from
-/// another topic.
+/// Whether the other person is a member, but has lost each of their devices in the talk. A device counts as lost if
+/// they have removed it from another topic.
 fn has_only_lost_devices(talk: &Talk, roster: &Roster) -> bool {
     let mut places = roster.state.places_of(talk.person).peekable();
     places.peek().is_some() && places.all(|place| talk.lost.contains(&place.endpoint))
@@ -126,6 +130,8 @@ impl JoinedTalk {
         let state = &roster.state;
         let is_third = |author: &AuthorId| ![me, talk.person].contains(author);
         let request = received.iter().find(|one| one.topic() == talk.topic);
+        // `authors` has the members and the people who were removed, and `places_of` lists a person's devices that have
+        // access now.
         let phase = match group.standing() {
             Standing::In if state.authors.iter().any(is_third) => Phase::Over,
             Standing::In if has_only_lost_devices(&talk, &roster) => Phase::Over,
@@ -160,12 +166,12 @@ impl JoinedTalk {
         self.roster.standing == Standing::Waiting && !self.roster.is_in
     }
 
-    /// Whether one of the two has yet to come in.
+    /// Whether one of the two people has yet to become a member.
     pub(super) fn is_unopened(&self) -> bool {
         self.phase == Phase::Unanswered || self.is_waiting()
     }
 
-    /// Whether the other person is in.
+    /// Whether the other person has a device in the talk.
     pub(crate) fn has_other(&self) -> bool {
         let mut places = self.roster.state.places_of(self.talk.person);
         places.next().is_some()
@@ -223,7 +229,8 @@ impl JoinedTalk {
         theirs.map(|(at, _)| at).max()
     }
 
-    /// The newest open invite, and when it was written. One that is dated ahead counts as the oldest.
+    /// Returns the newest invite that can still be used, and when it was written. An invite that is dated in the future
+    /// counts as the oldest.
     fn open_invite(&self) -> Option<(UnixMs, InviteKey)> {
         let Roster { state, at, .. } = &self.roster;
         let open = self.statements();

@@ -1,8 +1,9 @@
-//! Deals with talks after a device was lost or stolen. `recovery` does that for the other private topics.
+//! Deals with direct messages (*talks*) after a device was lost or stolen. `recovery` does that for the other private
+//! topics.
 //!
-//! If the other person has lost their devices, the talk is over. If a thief has the user's keys of a talk, and they
-//! cannot be replaced, the node founds a new talk. Must never send its request through a topic that the thief may still
-//! read: he could open it.
+//! If the other person has lost all their devices in a talk, the talk is over. If a thief has the user's keys of a
+//! talk, and `recovery` cannot replace those keys, the node founds a new talk and invites the other person to it. Must
+//! never send that invite, the *request*, through a topic that the thief may still read, because he could decrypt it.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +17,8 @@ use crate::{
 
 impl Talks {
     /// Records in each talk those devices of the other person that they have removed from another topic, but not from
-    /// the talk. It is stored with the talk, so that it is still known after the user has left that topic.
+    /// the talk. Such a device counts as lost. The list is stored with the talk, so that it is still known after the
+    /// user has left the other topic.
     pub(super) async fn record_lost_devices(&self) -> Result<(), Failure> {
         let talks = all_talks(self.ports.store.as_ref()).await?;
         if talks.iter().all(|talk| talk.person == self.me()) {
@@ -34,32 +36,38 @@ impl Talks {
         Ok(())
     }
 
-    /// Replaces each talk whose keys a thief has, unless a new member key can save it. Returns whether one of them
-    /// still waits for a safe topic to carry its request.
+    /// Founds a new talk in place of each one whose keys a thief has, unless `recovery` can replace the stolen key.
+    /// Returns whether any talk must still wait, because its request cannot be sent safely yet.
     pub(super) async fn restart_stolen_talks(&self, thefts: &Thefts) -> Result<bool, Failure> {
+        // Only the device on which the user reported the theft does this.
         if !thefts.is_reported_here || thefts.with_keys.is_empty() {
             return Ok(false);
         }
+        // The checklist has a line for each topic that the stolen device knows, with the step that makes it safe again.
         let checklist = self.recovery.checklist().await?;
-        let replaceable = self.recovery.exposed_topics().await?;
+        // In these topics `recovery` can replace the stolen key, so the loop skips them. A talk that the user founded
+        // is never among them, because the thief may have its owner key.
+        let with_replaceable_key = self.recovery.exposed_topics().await?;
         let mut is_waiting = false;
         for line in &checklist.lines {
             let Cure::TalkAnew { with } = line.cure else {
                 continue;
             };
-            let is_replaceable = replaceable
+            let can_replace_key = with_replaceable_key
                 .iter()
                 .any(|it| it.topic.topic.keys().id == line.topic_id);
             let joined = self.joined_with(with).await?;
-            // Replace only a live talk. One that is over stays so, and a person who never joined is not asked again.
+            // Replace only the current talk, and only if both people are its members. A talk that is over stays so, and
+            // a person who never joined is not asked again. `to_self` replaces the user's notes.
             let is_wanted = joined.first().is_some_and(|current| {
                 current.talk.topic == line.topic_id && current.phase == Phase::Live
             });
-            if with == self.me() || is_replaceable || !is_wanted {
+            if with == self.me() || can_replace_key || !is_wanted {
                 continue;
             }
-            // Keep the stolen talk, and with it its warning in the checklist, until the new request can be sent. Keys
-            // that are made while the clock is behind the theft would count as stolen too.
+            // Keep the stolen talk, and with it its warning in the checklist, until the new request can be sent. Also
+            // wait while the system clock shows a time before the theft, because keys that are made then would count as
+            // stolen too.
             if let Some(Route::Through(through)) = self.carriers().await?.private_route_to(with)
                 && !thefts.is_clock_behind
             {

@@ -1,4 +1,4 @@
-//! Reserves the names that begin with `@` for talks.
+//! Reserves the names that begin with `@` for direct messages (*talks*), and `@me` for the user's notes to self.
 //!
 //! Earlier releases let an invite give such a name to any topic, even `@me`, so another person's topic could pass for a
 //! talk or the notes. Must never rename a topic that the user has named or founded: their scripts may use that name.
@@ -15,7 +15,8 @@ use crate::{
 };
 
 impl Talks {
-    /// Renames each private topic that is no talk, but has such a name because another person founded it so.
+    /// Renames each private topic that is no talk, but whose name begins with `@` because another person founded it
+    /// under that name.
     pub(super) async fn free_talk_names(&self) -> Result<(), Failure> {
         let talks = all_talks(self.ports.store.as_ref()).await?;
         let book = self.ports.book.as_ref();

@@ -1,15 +1,18 @@
-//! Opens a talk although the two are never online together, by two sealed events in a shared private topic (ADR 0044).
+//! *Opens* a direct message (a *talk*), which means that it makes the invited person a member, although the two people
+//! are never online together (ADR 0044).
 //!
-//! Usually a device is let in when it meets a member. Here the same exchange goes through the shared topic, and so
-//! through its mailbox. `mailbox::opening` decides when to take a step.
+//! Usually a device is let in when it meets a member. Here the same exchange is made by two encrypted events in a
+//! private topic that both people are in, and so it passes through that topic's mailbox. `mailbox::opening` decides
+//! when to take a step.
 //!
-//! 1. The person who has accepted sends the `Join` statement with which their device waits.
-//! 2. The device that has asked admits it, and answers with the talk's membership log.
-//! 3. The waiting device checks that log against its ticket. The talk's own mailbox then brings the secret and the
-//!    posts.
+//! 1. The device that has accepted the invite sends its `Join`, the signed statement with which it asks to be let in.
+//! 2. The device that sent the invite admits it, and answers with the talk's membership log.
+//! 3. The waiting device checks that log against its invite. The talk's own mailbox then brings the talk's secret and
+//!    the posts.
 //!
-//! Must never send or take such an event while first messages are held back, nor admit a device that is no member of
-//! the shared topic: a thief has the person's identity too.
+//! Must never send or accept such an event while `holds` finds a reason to keep the talk's messages back, such as a
+//! lost device. Must never admit a device that is no member of the shared topic, because a thief can sign with the
+//! person's account key too.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -38,7 +41,8 @@ use crate::{
     views::Standing,
 };
 
-/// The last `Join` that was sent for each talk. Expendable: without it the `Join` is sent once more.
+/// The last `Join` that was sent for each talk. A damaged record counts as empty, and the `Join` is then sent once
+/// more.
 const SENT: RecordKey<BTreeMap<TopicId, SentJoin>> = record_key("talks/sent-joins").expendable();
 
 /// The age at which a `Join` is sent again, in milliseconds. The other person then has three weeks to find it.
@@ -210,7 +214,7 @@ impl Talks {
     }
 }
 
-/// Returns the statements with which the membership answers, or `None` if it refuses.
+/// Gives a command to the talk's membership protocol. Returns the statements of its answer, or `None` if it refuses.
 async fn ask(
     group: &GroupHandle,
     command: Command,

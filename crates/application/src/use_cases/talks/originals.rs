@@ -1,8 +1,8 @@
 //! Deletes the original of a post when the user has deleted its copy.
 //!
-//! When two talks or two sets of notes merge, the user's posts are copied, and the originals stay in the topic that was
-//! left. A user who deletes the copy wants the text gone, but cannot reach the original. So `erasing` passes the posts
-//! that it has erased to this file.
+//! Two direct messages (*talks*) merge if both people have asked at once, and so do the notes to self of two devices.
+//! The user's posts are then copied, and the originals stay in the topic that was left. A user who deletes the copy
+//! wants the text gone, but cannot reach the original. So `erasing` passes the posts that it has erased to this file.
 //!
 //! Must never delete a post that differs from the copy in its author, millisecond, text or files.
 
@@ -64,6 +64,7 @@ impl Talks {
         let edits = store
             .get(topic, store.edits_of(topic, found.id).await?)
             .await?;
+        // The deletion covers the post, its edits, and the scaled-down copies of its pictures.
         let mut parts = store.small_copies(topic, &post.event).await?;
         parts.extend(edits.into_iter().map(|edit| edit.event));
         parts.push(post.event);

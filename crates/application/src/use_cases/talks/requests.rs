@@ -1,6 +1,11 @@
-//! What front ends ask of talks: to open one, to accept or decline a request, to invite, and to list the requests.
+//! Serves what front ends ask about direct messages (*talks*): to begin one, to accept or decline a request, to invite
+//! somebody, and to list the requests. A *request* here is an invite to a talk or to another private topic, which
+//! travels encrypted through a topic that both people are in.
 //!
-//! Must never list a request from a muted author, or one that is hidden because the user declined another.
+//! `apart` runs a step in a task of its own, because founding or joining a topic needs much of the stack.
+//!
+//! Must never list a request from a muted author, or one that is hidden because the user declined another request of
+//! the same sender.
 
 mod first_messages;
 
@@ -50,6 +55,7 @@ impl Running {
     pub(crate) async fn decline_request(&self, id: EventId) -> Result<(), Failure> {
         self.talks.decline(id).await?;
         self.engine.broadcast(NodeEvent::changed(Changed::Inbox));
+        // Wake the task that syncs the user's devices, so that the others learn of the answer.
         self.devices.changed();
         Ok(())
     }
@@ -74,6 +80,7 @@ impl Running {
             founded.await
         });
         let (topic, people) = founded.await?;
+        // Names are normalised, so keep the name as the user typed it for the topic's title.
         self.keep_spelling(&topic, &name, spelling).await;
         let mut invited = Vec::new();
         for (person, is_here) in people {
@@ -104,7 +111,7 @@ impl Running {
 }
 
 impl Stored {
-    /// Lists the requests from this profile that have not arrived yet.
+    /// Lists the requests that this profile has sent, and that have not reached their person yet.
     pub(crate) async fn list_sent_requests(&self) -> Result<Vec<SentRequestView>, Failure> {
         let store = self.store.as_ref();
         let mut views = Vec::new();
@@ -114,7 +121,7 @@ impl Stored {
             let Some(topic) = joined.iter().find(|topic| topic.id == sent.topic) else {
                 continue;
             };
-            // An entry may remain although the request has arrived, if the node stopped before it reviewed the receipt.
+            // A request may still be stored although it has arrived, if the node stopped before it handled the receipt.
             if !sent.has_receipt(store).await? {
                 views.push(SentRequestView {
                     to: self.get_profile(sent.to).await?.author,
@@ -153,6 +160,7 @@ impl Stored {
             {
                 continue;
             }
+            // A request to replace an existing talk comes with safety words, which the two people compare by voice.
             let anew_words = match received.invite {
                 _ if !received.begins_anew(&talks) => None,
                 Some(invite) => Some(
@@ -163,10 +171,11 @@ impl Stored {
                 // An earlier release stored this request without the key from which the words are made.
                 None => Some(String::new()),
             };
-            // A request to replace an existing talk may come from a thief of the other person's device. So its first
-            // messages are not shown before the user has compared the safety words.
+            // A request to replace an existing talk may come from a thief of the other person's device. So the messages
+            // that came with it are not shown before the user has compared the safety words.
             let may_speak = received.is_talk() && anew_words.is_none();
             let shown = if may_speak { &messages[..] } else { &[] };
+            // If the request came through a community, show which role its sender has there.
             let source = self.load_source(through.id, &through.name, Scope::Circle);
             let circle = source.await?.circle;
             requests.push(RequestView {

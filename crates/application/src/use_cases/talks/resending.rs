@@ -1,11 +1,15 @@
-//! Sends a request again when its ticket has ended, its events are lost, or it was sent under a clock that was ahead.
+//! Sends a request again when its ticket has expired, its events are lost, or it was sent while the clock was ahead.
+//!
+//! A *request* invites one person to a direct message (a *talk*) or to another private topic. It holds a *ticket*, the
+//! secret text of an invite, and travels encrypted through topics that both people are in, its *carriers*. A carrier is
+//! *safe* if no thief of either person can read it.
 //!
 //! A ticket lasts two weeks, and people stay away for longer. So a background task *reviews* the sent requests, and
 //! renews them for up to 90 days. An invite to a topic is renewed until the person's device confirms it. A request for
-//! a talk is renewed until the talk opens, because the person may have accepted it and still wait to be let in.
+//! a talk is renewed until the person is a member, because the person may have accepted it and still wait to be let in.
 //!
 //! Must never renew an invite that was withdrawn, nor move a request from private topics to a public one, where a
-//! removed device can open it.
+//! removed device can decrypt it.
 
 use std::{
     collections::{BTreeMap, btree_map::Entry},
@@ -67,6 +71,7 @@ impl Talks {
 
     /// Reviews all sent requests. Returns the time until the next review, if a request still waits.
     async fn review_sent(&self) -> Result<Option<Duration>, Failure> {
+        // Right after a start, this waits until the joined topics run.
         self.engine.all_topics().await;
         let mut rosters: BTreeMap<TopicId, Roster> = BTreeMap::new();
         let mut waits = Vec::new();
@@ -75,6 +80,7 @@ impl Talks {
             let topic = self.engine.topic(&sent.topic);
             let group = topic.as_ref().and_then(|topic| topic.group().cloned());
             let Some((topic, group)) = topic.zip(group) else {
+                // Forget the request if the user has left its topic. `change_sent` with `None` deletes the record.
                 if self.ports.book.joined_topic(sent.topic).await?.is_none() {
                     self.local().change_sent(&sent, None).await?;
                 }
@@ -88,7 +94,7 @@ impl Talks {
                     Err(_) => continue,
                 },
             };
-            // One failure does not hold back the other requests.
+            // One failure does not stop the review of the other requests.
             outcome = outcome.and(self.review(&sent, &topic, roster).await);
             let now = self.now();
             if now < sent.fails_at() {
@@ -119,13 +125,16 @@ impl Talks {
             return Ok(self.local().change_sent(sent, None).await?);
         }
         let now = self.now();
+        // Do nothing if the request was given up or its 90 days are over, or if the last one that was sent still works.
         if now >= sent.fails_at() || (sent.is_valid(now) && !self.is_lost(sent).await?) {
             return Ok(());
         }
+        // The safeguard is always on, except in simulations.
         if !Safeguard::ResendRequests.is_on() {
             return Ok(self.local().change_sent(sent, None).await?);
         }
         let here = self.ports.network.local_peer();
+        // Only the device that sent the request renews it, and only while that device may invite.
         if sent.from != here || members::access(roster, self.me(), here) != Access::Admin {
             return self.give_up(sent, now).await;
         }
@@ -165,8 +174,10 @@ impl Talks {
         Ok(!sent.events.is_empty())
     }
 
-    /// Updates a request with whether it has arrived, and with the time of the person's newest first message, from
-    /// which its 90 days count anew. Returns the updated request.
+    /// Records whether a request has arrived, and returns the updated request.
+    ///
+    /// A person who has accepted can send copies of their messages (*first messages*) before they are let in. Such a
+    /// message proves that the request has arrived, and the 90 days count anew from the newest one.
     async fn add_answers(&self, sent: &SentRequest) -> Result<SentRequest, Failure> {
         let store = self.ports.store.as_ref();
         let mut known = sent.clone();
@@ -229,6 +240,7 @@ impl Talks {
             Route::Closed => return self.send_ticket(sent.to, topic, &[], Some(sent)).await,
             Route::Exposed(_) | Route::None => Vec::new(),
         };
+        // Only a private carrier has `members`. A request that went through private topics must stay in private ones.
         through.retain(|carrier| carrier.members.is_some() || !sent.is_private);
         if through.is_empty() {
             return self.give_up(sent, self.now()).await;

@@ -1,7 +1,12 @@
-//! The background task of talks, which does all that needs no answer from the user.
+//! The background task of direct messages (*talks*), which does all that needs no answer from the user.
 //!
-//! After each change it merges two talks whose people have asked each other, takes a renewed ticket, posts the unsent
-//! messages of a talk that has opened, merges the notes, and replaces stolen talks.
+//! A *request* is an invite to a talk. After each change, the task makes one pass:
+//!
+//! - If two people have sent each other a request, it merges their two talks.
+//! - If the user has accepted a request and still waits to be let in, it takes the renewed invite of a later request.
+//! - It posts the *unsent messages*, which the user wrote while waiting, once this device is a member.
+//! - It merges the *notes*, the user's talk with themselves, if two devices have each founded them.
+//! - It replaces the talks whose keys a thief has.
 //!
 //! Must never accept a request to replace an existing talk, because a thief of the other person's device can send one
 //! too.
@@ -31,8 +36,8 @@ use crate::{
 /// The number of own posts that are read at once when two talks merge.
 const MOVED_POSTS_PER_PAGE: u32 = 1_000;
 
-/// The interval at which a stolen talk looks for a safe topic to carry its new request. A topic becomes safe when its
-/// members have heard of the thief's removal, and no event announces that.
+/// The interval at which a stolen talk looks for a topic that can safely carry the request for its replacement. A topic
+/// becomes safe when its members have heard of the thief's removal, and no event announces that.
 const STOLEN_TALK_RETRY: Duration = Duration::from_secs(30);
 
 /// The shortest time between two passes. Each pass reads all membership logs.
@@ -70,6 +75,7 @@ impl Talks {
     /// Makes one pass. Returns whether a stolen talk, or the notes, still wait to be replaced.
     async fn resolve_requests(&self) -> Result<bool, Failure> {
         let _one_at_a_time = self.opening.lock().await;
+        // Right after a start, this waits until the joined topics run.
         self.engine.all_topics().await;
         self.free_talk_names().await?;
         self.record_lost_devices().await?;
@@ -92,17 +98,21 @@ impl Talks {
         self.merge_notes(&thefts).await?;
         self.post_unsent().await?;
         let is_waiting = self.restart_stolen_talks(&thefts).await?;
+        // Nothing is replaced while the system clock shows a time before the theft, because the new keys would count as
+        // stolen too.
         Ok(is_waiting || (thefts.is_clock_behind && !thefts.with_keys.is_empty()))
     }
 
+    /// Answers a request if that needs no decision of the user.
     async fn resolve(&self, request: &ReceivedRequest) -> Result<(), Failure> {
         let joined = self.joined_with(request.by).await?;
         let joins = match reaction(&joined, request, self.me()) {
             Reaction::Dismiss => return Ok(self.local().answer(request, Answer::Accepted).await?),
             Reaction::Ignore | Reaction::Offer => false,
             Reaction::Rejoin => true,
-            // The ticket works once, so of the user's devices only the one that has asked uses it. A request that came
-            // by an unexpected topic may be a thief's, and is left to the user.
+            // Both people have asked, and the other person's talk takes precedence. Its invite works only once, so of
+            // the user's devices only the one that has asked uses it. A request that came through a topic which the
+            // sender's node would not have chosen may be a thief's, and is left to the user.
             Reaction::Yield => {
                 let has_asked = joined.iter().any(|one| one.talk.asked_at.is_some());
                 let carriers = self.carriers().await?;
@@ -115,7 +125,8 @@ impl Talks {
         Ok(())
     }
 
-    /// Copies this person's posts from a talk that the other never joined into the one that replaced it.
+    /// Copies the user's posts from a talk that the other person never joined into the one that has replaced it. It
+    /// waits until this device is a member there, and no thief can read it.
     async fn move_posts(&self, thefts: &Thefts) -> Result<(), Failure> {
         for talk in all_talks(self.ports.store.as_ref()).await? {
             let Some(old) = talk.moved_from else { continue };
@@ -135,7 +146,7 @@ impl Talks {
         Ok(())
     }
 
-    /// Posts again in `topic` what this person wrote in `old`. Doing it twice changes nothing.
+    /// Posts again in `topic` what the user wrote in `old`. Doing it twice changes nothing.
     pub(super) async fn copy_own_posts(
         &self,
         old: TopicId,
@@ -158,6 +169,7 @@ impl Talks {
                 if post.deleted_at.is_some() || (post.text().is_empty() && files.is_empty()) {
                     continue;
                 }
+                // A file is served only in its own topic, so add the post's files to the new one.
                 if let Some(library) = &self.library {
                     for file in files.iter().map(|file| file.id) {
                         library

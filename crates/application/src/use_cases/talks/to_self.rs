@@ -1,7 +1,7 @@
-//! Notes to self: a talk whose other person is the user (ADR 0044).
+//! Keeps the *notes* (`@me`): a direct message, or *talk*, whose other person is the user (ADR 0044).
 //!
 //! Device sync and backups carry the notes like any talk. Two devices may each found them before they meet, and the two
-//! topics are then merged. Must never lose a note in that, and never put a note where a stolen device has keys.
+//! topics are then merged. Must never lose a note in a merge, and never put a note where a stolen device has keys.
 
 use std::cmp::Reverse;
 
@@ -29,11 +29,13 @@ fn current(joined: &[JoinedTalk]) -> Option<&JoinedTalk> {
 }
 
 impl Talks {
-    /// Returns the notes in use, or else founds them. Leaves those whose keys a thief has.
+    /// Returns the topic of the notes, and founds one if there is none. It first leaves each such topic whose keys a
+    /// thief has.
     pub(super) async fn open_notes(&self, thefts: &Thefts) -> Result<TopicHandle, Failure> {
         let mut joined = self.joined_with(self.me()).await?;
         let stolen = joined.extract_if(.., |one| thefts.with_keys.contains(&one.talk.topic));
         let stolen = Vec::from_iter(stolen.map(|one| one.talk.topic));
+        // While the system clock shows a time before the theft, the keys of new notes would count as stolen too.
         if thefts.is_clock_behind && current(&joined).is_none() {
             return Err(TalkProblem::NotesWaitForClock.into());
         }
@@ -78,6 +80,7 @@ impl Talks {
             .collect();
         self.leave_all(younger).await?;
         for talk in all_talks(self.ports.store.as_ref()).await? {
+            // `stopped` finds the topics of notes that this device is no longer in, and has not erased.
             if talk.person == me && self.engine.stopped(talk.topic).await?.is_some() {
                 self.copy_own_posts(talk.topic, &current.topic).await?;
                 self.drop_number(&current.topic).await?;

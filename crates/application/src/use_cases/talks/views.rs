@@ -1,7 +1,8 @@
-//! Adds to the view of a topic what is known about it as a talk.
+//! Adds to the view of a topic what is known about it as a direct message (a *talk*).
 //!
-//! `topic_views` calls this. The other person, the first messages and the earlier talks come from the store. The phase
-//! of a talk needs its membership log, so only a running node adds it.
+//! `topic_views` calls this. The store has the other person, the messages that are not posts yet (`first_messages`),
+//! and the talks with the same person that this one has replaced (`earlier`). Whether the other person has joined, and
+//! whether the talk is over, follows from its membership log, so only a running node adds that.
 
 mod earlier;
 mod first_messages;
@@ -43,6 +44,7 @@ impl Running {
                 talk.is_over = joined.is_over();
                 talk.has_lost_device = joined.has_lost_device();
                 talk.hold = self.talks.hold_of(joined).await?;
+                // `lines` are the messages that are not posts yet. Mark those of the user whose copy is in a mailbox.
                 if let Some(mailboxes) = &self.stored.mailboxes {
                     let sent = mailboxes.list_deposited_messages(joined.talk.topic).await;
                     for message in &mut talk.lines {
@@ -52,6 +54,7 @@ impl Running {
                                 .any(|it| it.at == message.at && it.text == message.text);
                     }
                 }
+                // Until the other person has joined, show the safety words, which the two can compare by voice.
                 if let Some((group, invite)) = joined.unanswered_invite() {
                     talk.words = Some(self.stored.safety_words.get(group, invite).await?);
                 }

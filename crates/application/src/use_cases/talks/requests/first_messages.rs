@@ -1,5 +1,8 @@
-//! What front ends ask of a talk that has not opened: to edit or delete an unsent message, and to mark the other
-//! person's first messages as seen.
+//! Serves what front ends ask about a direct message (a *talk*) before both people are its members:
+//!
+//! - They edit or delete an *unsent message*, which the user wrote before this device was let in, and which waits here.
+//! - They mark *first messages* as seen. Those are the copies of the other person's messages that come ahead of the
+//!   posts.
 //!
 //! A new unsent message is written by `posts::send`, as every message is.
 

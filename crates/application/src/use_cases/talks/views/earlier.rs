@@ -1,4 +1,5 @@
-//! Finds the earlier talks with a person. The current talk shows their posts above its own.
+//! Finds the *earlier* direct messages (*talks*) with a person: those that the user has left, for example when a talk
+//! was begun anew after a theft. The current talk shows their posts above its own.
 //!
 //! The list follows from what this device has stored, so each device shows the talks that it has. Must never list a
 //! talk whose posts were copied into another that is shown: they would appear twice.
@@ -28,8 +29,8 @@ impl Stored {
         let me = self.profile.author;
         let mut left = Vec::new();
         for other in talks.iter().filter(|other| other.person == talk.person) {
-            // The talk that this one has replaced is shown already: its posts appear as first messages until they are
-            // copied.
+            // If both people had asked, this talk may have replaced the user's own (`moved_from`). Skip that one,
+            // because `first_messages` shows its posts until they have been copied here.
             let is_shown = other.topic == talk.topic || talk.moved_from == Some(other.topic);
             if !is_shown && self.book.joined_topic(other.topic).await?.is_none() {
                 let summary = self.store.summary(other.topic, me).await?;

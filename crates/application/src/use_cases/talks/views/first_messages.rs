@@ -1,8 +1,11 @@
-//! Lists and counts the messages of a talk that are not posts on this device yet: the first messages that came, and the
-//! user's unsent ones.
+//! Lists and counts the messages of a direct message (a *talk*) that are not posts on this device yet.
+//!
+//! Posts pass between the two people only once both are members. Until then, each gets encrypted copies of the other's
+//! texts through another private topic, the *first messages*. What the invited person writes meanwhile waits on their
+//! device as *unsent messages*.
 //!
 //! Must never show a message whose post is stored, since it would appear twice. Must never say that the other person
-//! has a first message, since those have no receipts.
+//! has a first message, since no device confirms those.
 
 use kukuri_domain::{AuthorId, TopicId};
 
@@ -28,8 +31,8 @@ impl Stored {
         let store = self.store.as_ref();
         let me = self.profile.author;
         let mut own = Vec::new();
-        // The times of the own messages that this device has itself. A sealed copy of one may be older than an edit or
-        // a deletion, so it is skipped below.
+        // The times of the user's messages whose original is on this device. A first message with such a time is
+        // skipped below, because that copy may be older than an edit or a deletion.
         let mut known = Vec::new();
         for message in unsent_in(store, talk).await? {
             known.push(message.at);
@@ -37,6 +40,8 @@ impl Stored {
                 own.push((Message::new(message.at, post.content(), 0), message.id()));
             }
         }
+        // If both people had asked, this talk may have replaced the user's own. Show the posts of that one until they
+        // have been copied here.
         if let Some(old) = talk.moved_from {
             let page = Page {
                 author: Some(me),
@@ -155,7 +160,7 @@ impl Stored {
         Ok(())
     }
 
-    /// The own messages that wait in a topic, as the posts that they will be.
+    /// Returns the user's unsent messages in a topic, as the posts that they will become.
     pub(crate) async fn list_unsent_posts(&self, topic: TopicId) -> Result<Vec<PostView>, Failure> {
         let Some(talk) = self.find_talk(topic).await? else {
             return Ok(Vec::new());
