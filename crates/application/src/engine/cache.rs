@@ -1,9 +1,10 @@
 //! What a node keeps in memory, so that a write need not read the database.
 //!
-//! The topic book has a [revision](TopicBook::revision), a number that changes with every commit that could outdate
-//! these values. Each value is stamped with the revision from *before* it was read or committed, and is used only while
-//! the book still has that revision. So nobody has to remember to clear the cache. It must never hold a value that can
-//! change while the revision stays the same.
+//! The *topic book* is the port that stores the joined topics and their membership logs. It has a
+//! [revision](TopicBook::revision), a number that changes with every commit that could outdate these values. Each value
+//! is stamped with the revision from *before* it was read or committed, and is used only while the book still has that
+//! revision. So nobody has to remember to clear the cache. It must never hold a value that can change while the
+//! revision stays the same.
 
 use std::{
     collections::{BTreeSet, HashMap},
@@ -63,8 +64,9 @@ pub(crate) struct TopicCache {
     pub(crate) timer: Cached<Option<Timer>>,
     /// Whether anybody claims that the topic was replaced by a new one after its owner key was stolen.
     pub(crate) has_claims: Cached<bool>,
-    /// The greatest logical timestamp among the stored key-value writes, not counting those that have yet to be
-    /// reported to the subscribers.
+    /// The greatest logical timestamp among the key-value writes that the subscribers have been told of, or that were
+    /// stored before this was read. A write with a greater one is the new value of its key, so the database need not be
+    /// asked which write has won.
     pub(super) shown_clock: Cached<Hlc>,
 }
 
@@ -84,7 +86,7 @@ impl OwnWrites {
         self.events.is_empty()
     }
 
-    /// Keeps the writes of a commit that began at `revision`.
+    /// Keeps the writes of a commit that began at `revision`, and drops those of any other revision.
     pub(super) fn add(&mut self, revision: Option<u64>, writes: Vec<VerifiedEvent>) {
         if revision != self.revision {
             *self = Self::default();

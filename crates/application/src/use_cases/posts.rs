@@ -6,9 +6,13 @@
 //!   serves bots in the order of arrival. Each passes its posts through `complete`, which adds what is not in the post
 //!   itself.
 //!
-//! One topic of the user may be several topics in the store. A community has a second one with the posts that its
-//! moderators have approved, and a recreated topic or a renewed direct message has *earlier* ones. A
-//! [`Source`](super::scope::Source) lists them for one request, and the one that has a post is called its *holder*.
+//! What the user sees as one topic may be several topics in the store. A community has a second topic, the *circle
+//! topic*, with only the posts of approved people. A recreated topic, or a direct message that was begun anew, also
+//! shows the posts of the *earlier* topics that it has replaced. These modules use three words for that:
+//!
+//! - A [`Source`](super::scope::Source) lists the stored topics from which one request reads.
+//! - The request's `Scope` says whether a community shows everybody's posts, or only those of approved people.
+//! - The *holder* of a post is the stored topic that has it.
 
 pub(crate) mod arrivals;
 pub(crate) mod bookmarks;

@@ -1,11 +1,11 @@
 //! Builds the view of a topic, with which most requests about a topic answer.
 //!
 //! 1. The topic's actor reports a [`TopicState`]. While no node is running, it is read from the database.
-//! 2. Each service returns its part of the [`TopicDetails`], from its module `views`. It gets all topics of a list
-//!    at once, so that it reads the records that they share only once.
+//! 2. Each service, such as `talks` for direct messages or `mailbox`, returns its part of the [`TopicDetails`] from its
+//!    module `views`. It gets all topics of a list at once, so that it reads the records that they share only once.
 //! 3. [`TopicView::new`] joins the two.
 //!
-//! Must never know a subject such as `posts` or `members`, because they call this module.
+//! Must never call a use case such as `posts` or `members`, because they call this module.
 
 mod titles;
 
@@ -122,14 +122,17 @@ impl Stored {
     ) -> Result<Vec<TopicView>, Failure> {
         let is_private = |topic: &&TopicState| topic.visibility == Visibility::Private;
         let private = Vec::from_iter(topics.iter().filter(is_private).map(|topic| topic.id));
+        // `groups` are the private topics that are not direct messages. Only they can be recreated.
         let groups = Vec::from_iter(private.iter().copied().filter(|id| !talks.contains_key(id)));
 
         let founders = self.list_founders().await?;
+        // These link a recreated topic and the old one that it has replaced.
         let mut moves = self.load_move_details(&groups).await?;
         let mut mailboxes = self.load_mailbox_views(&private).await?;
         let mut timers = self.load_timer_details(&private).await?;
         let preferences = self.preferences().await?;
         let names = preferences.names().await?;
+        // These are the user's choices of when each topic notifies them.
         let choices = preferences.choices().await?;
         self.cache_founded_names(&topics, &groups).await?;
 
@@ -137,7 +140,7 @@ impl Stored {
         for mut topic in topics {
             let (talk, earlier_talks) = talks.remove(&topic.id).unzip();
             let moves = moves.remove(&topic.id).unwrap_or_default();
-            // A topic also shows the posts of the topics that it continues, so its counts include them.
+            // A topic also shows the posts of the earlier topics that it has replaced, so its counts include them.
             let earlier = match moves.replaces {
                 Some(_) => self.list_earlier_topics(topic.id).await?,
                 None => earlier_talks.unwrap_or_default(),

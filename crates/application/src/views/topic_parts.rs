@@ -14,7 +14,7 @@ use super::{
 };
 use crate::ports::TopicSummary;
 
-/// A topic with the counts of its stored events.
+/// A topic's name and kind, with the counts of its stored events.
 pub(crate) struct TopicState {
     pub name: TopicName,
     pub id: TopicId,
@@ -40,7 +40,8 @@ pub(crate) struct Activity {
     pub flow: FlowView,
 }
 
-/// The part that the services know. It is empty in the engine's own views, such as that of `explain`.
+/// The part that the services know, such as those for direct messages and mailboxes. It is empty in a view that the
+/// engine builds by itself, as it does for the request that explains a topic's connections.
 #[derive(Default)]
 pub(crate) struct TopicDetails {
     pub talk: Option<TalkView>,
@@ -56,15 +57,19 @@ pub(crate) struct TopicDetails {
 /// The links between the old and the new topic, after an owner has recreated a private topic.
 #[derive(Default)]
 pub(crate) struct MoveDetails {
+    /// In the old topic: the warning that its owner has recreated it.
     pub replaced: Option<Box<ReplacedView>>,
+    /// In the new topic: the old one that it replaces.
     pub replaces: Option<Box<ReplacesView>>,
 }
 
-/// The timer of disappearing messages, and its notices for the user.
+/// The timer of disappearing messages, and the two notices that the user is shown about it.
 #[derive(Default)]
 pub(crate) struct TimerDetails {
     pub current: Option<Box<TimerView>>,
+    /// The latest change of the timer, if the user has not seen it yet.
     pub change: Option<Box<TimerView>>,
+    /// The number of the user's posts that expired before every member had confirmed them.
     pub expired_unconfirmed: u64,
 }
 
@@ -107,6 +112,7 @@ impl TopicView {
             state: activity.state,
             neighbours: activity.neighbours,
             fingerprint: activity.fingerprint,
+            // This counts the members in `in_step`. It is `None` while no node is running.
             complete_with: activity.state.and(Some(activity.in_step.len() as u64)),
             in_step: activity.in_step,
             out_of_step: activity.out_of_step,

@@ -2,8 +2,9 @@
 //! restart.
 //!
 //! The store gives each post an *arrival number*: the millisecond of its arrival times [`ARRIVALS_PER_MS`], plus a
-//! count. The numbers belong to one topic of the store, the cursor's *source*. When a topic is recreated, or a
-//! community gets another founder, the source changes, and the cursor is translated.
+//! count. Each topic of the store numbers its own posts, so a cursor also names that topic, its *source*. When a topic
+//! is recreated, or the user follows another founder in a community, the posts come from another stored topic. The
+//! cursor is then translated into the numbers of that one.
 //!
 //! Must never move a cursor past a post that the reader would see and has not got. Where that cannot be known, a post
 //! comes twice.
@@ -37,6 +38,7 @@ pub struct Cursor {
 }
 
 impl Cursor {
+    /// Returns the cursor at another arrival number. `reached_at` changes only if the position does.
     fn moved_to(self, arrival: u64, now: UnixMs) -> Self {
         if arrival == self.arrival {
             return self;
@@ -56,7 +58,7 @@ struct EarlierPosition {
     arrival: u64,
 }
 
-/// A post, and the position behind it.
+/// A post, and the position just after it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ArrivedPost {
     /// The post as it is now.
@@ -96,6 +98,7 @@ impl Local {
         let mut posts = stored.get_stored_posts(shown, ids).await?;
         let muted = stored.store.muted().await?;
         posts.retain(|post| !muted.contains(&post.author.pubkey));
+        // If the cursor has come from another source, leave out the posts that the reader has already got there.
         if let Some(earlier) = after.earlier {
             let passed = stored.find_passed(earlier, &posts).await?;
             posts.retain(|post| !passed.contains(&post.event.id()));
@@ -151,9 +154,10 @@ impl Stored {
             };
             cursor.source = shown;
         }
-        // After a clock was ahead, the store goes on numbering from that future time. A restored database numbers by
-        // the true time again, so its new posts would lie before such a cursor. Go back to the time at which the reader
-        // really came to the position.
+        // If the system clock was once ahead, the store goes on numbering from that future time, and so the cursor lies
+        // in the future too. A database that is then restored from a backup numbers by the true time again, and the
+        // cursor would skip its new posts. In that case, go back to the time at which the reader really came to the
+        // position.
         if time_of(cursor.arrival) > cursor.reached_at
             && self.store.arrivals(shown, cursor.arrival, 1).await?.last < cursor.arrival
         {
@@ -162,7 +166,7 @@ impl Stored {
         Ok(cursor)
     }
 
-    /// Those of `posts` that the reader had passed when it left the earlier source.
+    /// Returns those of `posts` that the reader had already got from the previous source.
     async fn find_passed(
         &self,
         earlier: EarlierPosition,
@@ -177,6 +181,7 @@ impl Stored {
         if passed.is_empty() {
             return Ok(passed);
         }
+        // The reader has not got a post that the previous source lacks, or that comes after the old position there.
         let missing = self.store.missing(source, older).await?;
         let due = self.store.arrivals(source, arrival, u32::MAX).await?.posts;
         for id in missing.iter().chain(due.iter().map(|(_, id)| id)) {

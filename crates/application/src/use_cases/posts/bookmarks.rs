@@ -48,6 +48,7 @@ impl Local {
         Ok(kept)
     }
 
+    /// Bookmarks a post. Returns whether that has changed anything.
     pub(crate) async fn add_bookmark(
         &self,
         topic: &TopicRef,
@@ -77,6 +78,7 @@ impl Local {
             // A topic that was left has no actor, but its posts can still be read and bookmarked.
             None => node.stored.store.set_bookmark(record).await?,
         };
+        // Wake the task that syncs the user's devices, so that the others get the change.
         node.devices.changed();
         Ok(is_applied)
     }
@@ -93,7 +95,8 @@ impl Stored {
         let joined = self.list_joined().await?;
         let communities = self.list_communities().await?;
         let view = |mut kept: StoredBookmark| {
-            // A bookmark in a community may name its circle topic, which views never show.
+            // A bookmark in a community may be stored under the circle topic, which has the posts of approved people.
+            // Views never show that topic, so name the community's public topic instead.
             if let Some(community) = communities
                 .iter()
                 .find(|it| it.circle.id() == kept.record.topic)
@@ -116,6 +119,7 @@ impl Stored {
         id: EventId,
     ) -> Result<Option<BookmarkRecord>, Failure> {
         let mut topic = self.find_readable(topic).await?;
+        // Store the bookmark under the stored topic that has the post, which may be a circle topic or a replaced one.
         topic.id = self.find_holder(&topic, id).await?;
         let reader = self.profile.author;
         let posts = self.store.posts_by_id(topic.id, vec![id], reader).await?;
@@ -138,7 +142,8 @@ impl Stored {
         }))
     }
 
-    /// Resolves a bookmarked post. Returns it with the records that remove its bookmark, one per topic.
+    /// Finds the bookmarked post whose id is or begins with `id`. Returns it with the records that remove its bookmark
+    /// (*tombstones*), one for each topic in which it is bookmarked.
     async fn build_tombstones(
         &self,
         id: EventRef,

@@ -3,6 +3,9 @@
 //! The store returns a post with its edits and reactions. This file adds the author's role, the post that it replies to
 //! (its *parent*), the state of its files and, for an own post, its delivery. Must never show the text of a parent that
 //! was deleted or hidden, that a thief may have written, or whose author is muted.
+//!
+//! A private topic also shows the posts of the *earlier* topics that it has replaced, for example after a theft. A
+//! `Source` lists those topics, and `earlier_topic_id` says in which of them a post is stored.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -71,6 +74,7 @@ impl Local {
         Ok(())
     }
 
+    /// Completes posts that were all read from `source`.
     pub(crate) async fn complete_views(
         &self,
         source: &Source,
@@ -80,8 +84,11 @@ impl Local {
         let topic = source.topic;
         stored.add_roles(source, &mut posts).await?;
         stored.add_parents(source, &mut posts).await?;
+        // Mark the posts that a thief may have written, and those that will not disappear although the topic had a
+        // timer.
         stored.mark_doubtful(topic, &mut posts).await?;
         stored.mark_missed_timers(topic, &mut posts).await?;
+        // Add how much of each file this device has. A file belongs to the topic in which its post is stored.
         let mut files: BTreeMap<TopicId, Vec<&mut FileView>> = BTreeMap::new();
         for post in &mut posts {
             let of_topic = files
@@ -101,8 +108,10 @@ impl Local {
         }
         for post in &mut posts {
             let topic = post.earlier_topic_id.unwrap_or(topic);
+            // If a picture is not on this device, show the scaled-down copy that its author sent for the mailbox.
             stored.add_small_copies(topic, post).await?;
         }
+        // The rest is only for the user's own posts: it adds who has received them.
         posts.retain(|post| post.author.pubkey == stored.profile.author);
         let deliveries = self.deliveries();
         for holder in [topic].iter().chain(&source.earlier) {
@@ -115,8 +124,8 @@ impl Local {
                 if *holder == topic {
                     post.delivery = delivery;
                 } else {
-                    // This post is in a topic that the user has moved away from, where nothing is delivered any more.
-                    // So it is marked as undelivered if nobody has it, and never shown as on its way.
+                    // This post is in an earlier topic, where nothing is delivered any more. So it is never shown as on
+                    // its way. It is marked as undelivered if that topic had other members, and none has received it.
                     let is_missed =
                         |it: DeliveryView| it.reach == Reach::Waiting && it.people != Some(0);
                     post.is_undelivered =

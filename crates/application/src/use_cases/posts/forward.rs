@@ -13,17 +13,19 @@ use crate::{
     views::PostView,
 };
 
-/// What the user has agreed to when they forwarded.
+/// What the user has agreed to when they forwarded the post.
 pub(crate) struct Consent {
     /// The copy may go from a private topic into a public one.
     pub(crate) to_public: bool,
-    /// Its files may name the location where they were made.
+    /// The files may be sent even if their metadata says where they were recorded.
     pub(crate) with_location: bool,
-    /// The timer that the user was shown, 0 for none.
+    /// The timer of disappearing messages that the user was shown for the target topic, 0 for none. `None` skips the
+    /// check that the topic still has this timer.
     pub(crate) timer_ms: Option<u64>,
 }
 
 impl Running {
+    /// Sends a copy of the post `id` of `topic` into the topic `into`. With `file`, it sends only that file.
     pub(crate) async fn forward_post(
         &self,
         topic: &TopicRef,
@@ -33,6 +35,7 @@ impl Running {
         consent: Consent,
     ) -> Result<PostView, Failure> {
         let from = self.stored.find_readable(topic).await?;
+        // The post may be stored in another topic than `from`, such as one that `from` has replaced.
         let holder = self.stored.find_holder(&from, id).await?;
         let (post, _) = self.stored.find_copyable(&from, holder, id).await?;
         let mut files = post.event.files();
@@ -40,7 +43,7 @@ impl Running {
         if let Some(file) = file {
             let at = files.iter().position(|one| one.id == file);
             let only = files.remove(at.ok_or(AttachmentProblem::NoSuchFile)?);
-            // A video takes its poster along.
+            // A video is forwarded with its poster, the picture that is shown before it plays.
             files.retain(|one| only.poster.as_ref() == Some(&one.url));
             files.insert(0, only);
         } else {
@@ -60,6 +63,7 @@ impl Running {
             ..MessageDraft::default()
         };
         self.send(into, |target| {
+            // Only a private topic has a `group`, so a target without one is public.
             if is_private && target.group().is_none() && !consent.to_public {
                 let topic = from.name;
                 let into = target.name();

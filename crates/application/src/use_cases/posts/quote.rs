@@ -10,6 +10,7 @@ use crate::{
 };
 
 impl Running {
+    /// Quotes the post `id` of `topic`. The quote is sent into the topic `into`, or without one into `topic` itself.
     pub(crate) async fn quote_post(
         &self,
         topic: &TopicRef,
@@ -19,7 +20,10 @@ impl Running {
         shown_timer_ms: Option<u64>,
     ) -> Result<PostView, Failure> {
         let from = self.stored.find_readable(topic).await?;
+        // The post may be stored in another topic than `from`, such as one that `from` has replaced.
         let holder = self.stored.find_holder(&from, id).await?;
+        // If the post is a repost, this returns its original. `is_foreign` says that the original is from another
+        // topic.
         let (post, is_foreign) = self.stored.find_copyable(&from, holder, id).await?;
         let key = post.event.author().short();
         self.send(into.unwrap_or(topic), |target| {

@@ -1,4 +1,12 @@
 //! Reads pages of posts, threads and single posts.
+//!
+//! What the user sees as one topic may be several in the store: a community has a second topic with only the posts of
+//! approved people, and a private topic also shows the posts of the topics that it has replaced. So each request first
+//! loads the `Source`, which lists the stored topics to read. The `Scope` says whether a community shows everybody's
+//! posts, or only those of approved people.
+//!
+//! The methods of `Stored` read from those topics and merge the results. The methods of `Local` call them, and then
+//! complete each post with its author's role, its delivery and the like.
 
 use kukuri_domain::{AuthorId, EventId, EventOrder, EventRef, TopicId, TopicRef, UnixMs};
 use serde::{Deserialize, Serialize};
@@ -90,12 +98,16 @@ impl Local {
             joined => joined?,
         };
         let mut source = stored.load_source(topic.id, &topic.name, scope).await?;
+        // A request that names a community's circle topic by its id gets only the posts of approved people. Whenever
+        // only those are shown, the topic's view counts only those too.
         source.select(&query.topic);
         if source.shown_circle().is_some() {
             stored.count_circle(&mut topic).await?;
         }
         let posts = stored.read_posts(&source, query).await?;
         let posts = self.complete_posts(&source, posts).await?;
+        // A post that arrives late sorts among older ones, and may lie before this page. Return such unread posts too,
+        // so that the user does not miss them.
         let mut earlier = Vec::new();
         if topic.late > 0 && query.before.is_none() && query.author.is_none() && !query.roots {
             earlier = self
@@ -111,6 +123,7 @@ impl Local {
         })
     }
 
+    /// Reads the post `id` and those after it, oldest first.
     pub(crate) async fn read_posts_from(
         &self,
         topic: &TopicRef,
@@ -134,8 +147,10 @@ impl Local {
         self.complete_posts(&source, posts).await
     }
 
-    /// Reads posts by their ids. If none is stored, they may be unsent messages of a direct message that has not
-    /// opened.
+    /// Reads posts by their ids.
+    ///
+    /// If none is stored, it looks among the *unsent* messages. The user wrote those in a direct message that has not
+    /// let this device in yet, and they become posts when it does.
     pub(crate) async fn get_posts(
         &self,
         topic: &TopicRef,
@@ -152,6 +167,7 @@ impl Local {
         Ok(posts)
     }
 
+    /// Finds a post by its id or the start of it. Like `get_posts`, it also looks among the unsent messages.
     pub(crate) async fn find_post(
         &self,
         topic: &TopicRef,
@@ -180,7 +196,7 @@ impl Local {
         topic: &TopicRef,
         scope: Scope,
     ) -> Result<Option<PostView>, Failure> {
-        // Only a node migrates the database, and an old schema has no order of arrival.
+        // Require a running node. Only a node migrates the database, and an old schema has no order of arrival.
         self.node()?;
         let stored = self.stored();
         let id = stored.find_readable(topic).await?.id;
@@ -228,6 +244,8 @@ impl Stored {
             author: query.author,
             roots: query.roots,
         };
+        // If a community has not approved the user, the shown topic lacks their own posts. They see them all the same,
+        // so `list_own_outside` reads them from the topic that has everybody's posts.
         let mut posts = self.list_own_outside(source, page).await?;
         for topic in source.all_shown() {
             let more = self.store.posts(topic, page, self.profile.author).await?;

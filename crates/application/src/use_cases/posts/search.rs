@@ -1,7 +1,12 @@
 //! Searches the text of posts, in one topic or in all that are joined.
 //!
-//! The store has the index. This file chooses the topics of the store to search, and gives each hit the topic in which
+//! The store has the search index. This file chooses the stored topics to search, and gives each hit the topic in which
 //! the user sees it.
+//!
+//! The two can differ. A community keeps the posts of approved people in a second topic, and a private topic also shows
+//! the posts of the *earlier* topics that it has replaced, for example after a theft. A `Source` lists the stored
+//! topics behind one topic of the user. The `Scope` says whether a community is searched for everybody's posts, or only
+//! for those of approved people.
 
 use std::collections::BTreeMap;
 
@@ -59,7 +64,7 @@ impl Local {
 }
 
 impl Stored {
-    /// Searches these topics.
+    /// Searches these topics. `sources` has the source of each, by the topic's id.
     pub(crate) async fn search_posts(
         &self,
         topics: &[JoinedTopic],
@@ -95,6 +100,7 @@ pub(crate) fn showing<'a>(
     holder: TopicId,
     post: EventId,
 ) -> Option<&'a JoinedTopic> {
+    // Prefer a joined topic that is read from `holder` itself. Otherwise take one that has replaced `holder`.
     let own = sources.values().find(|source| source.shown() == holder);
     let source = own.or_else(|| {
         sources

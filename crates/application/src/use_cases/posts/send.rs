@@ -1,8 +1,15 @@
 //! The one way by which a message of the user enters a topic.
 //!
 //! A post, a reply, a quote and a forward each build a [`MessageDraft`] and pass it to [`Running::send`]. The rules
-//! that hold for every message are here, and must never be repeated in those callers: the notes to self, the
-//! topic's timer, direct messages that have not opened, and the browsers' journal.
+//! that hold for every message are here, and must never be repeated in those callers:
+//!
+//! - The *notes* are the user's private topic with themselves, `@me`. Nothing may be written there while a thief can
+//!   read it.
+//! - If the topic has a timer for disappearing messages, the message expires by it.
+//! - A user who has accepted a direct message cannot post there until the other person's device has let theirs in. What
+//!   they write meanwhile is kept on this device as an *unsent* message, and is posted later.
+//! - A browser repeats a request that got no answer. So the id of the message is first written to a *journal* on the
+//!   disk, by which the node recognises the repeat even after a crash, and does not post twice.
 
 use kukuri_domain::{Attachment, EventId, TopicId, TopicRef, event::Quoted};
 
@@ -30,7 +37,7 @@ pub(super) struct MessageDraft<'a> {
     pub(super) files: Option<DraftFiles>,
     /// The timer that the user saw while writing, 0 for none. The message is refused if the topic has another one.
     pub(super) shown_timer_ms: Option<u64>,
-    /// The browser's request. If the browser repeats it after a crash, the journal finds the message by this key.
+    /// The id of the request, if it came from a browser. The journal records the message under this key.
     pub(super) key: Option<&'a RequestKey>,
 }
 
@@ -38,7 +45,8 @@ pub(super) struct MessageDraft<'a> {
 pub(super) enum DraftFiles {
     /// Files on the user's disk.
     New(Vec<FileForm>),
-    /// Files that this device holds for the topic `from`. `with_location` allows those that name a location.
+    /// Files that this device already has in the topic `from`, as when a post is forwarded. A file whose metadata says
+    /// where it was recorded is refused, unless `with_location` is set.
     Copies {
         from: TopicId,
         files: Vec<Attachment>,
@@ -55,17 +63,25 @@ impl Running {
         topic: &TopicRef,
         build_draft: impl FnOnce(&TopicHandle) -> Result<MessageDraft<'a>, Failure>,
     ) -> Result<PostView, Failure> {
-        // Securing the notes may replace them, so it must come before the name is resolved.
+        // If a thief has the keys of the notes, `secure_notes` founds a new topic for them, and `@me` then means that
+        // one. So it must run before the name is resolved. `apart` gives it a task of its own, because founding a topic
+        // needs much of the stack.
         if *topic == TopicRef::Name(notes_name(self.stored.profile.author)) {
             let talks = self.talks.clone();
             apart(async move { talks.secure_notes().await }).await?;
         }
+        // This fails if a thief may read what is written there, as in a topic that its owner has replaced after a
+        // theft.
         let topic = &self.resolve_writable(topic).await?;
         let draft = build_draft(topic)?;
         let referenced = draft.reply_to.or(draft.quoted.map(|it| it.event.id()));
+        // A topic also shows the posts of the earlier topics that it has replaced. Refuse a reply to or a quote of such
+        // a post, because it is not stored in this topic.
         if let Some(id) = referenced {
             self.stored.refuse_earlier(topic, id).await?;
         }
+        // Read the topic's timer. Refuse the message if the user was shown another timer, or if this device's clock is
+        // so far behind that the message would arrive already expired.
         let shown_ms = draft.shown_timer_ms;
         let timer = self.stored.find_shown_timer(topic, shown_ms).await?;
         if let Some(timer) = timer {
@@ -74,7 +90,8 @@ impl Running {
         let id = topic.keys().id;
         let author = topic.own_author();
 
-        // A direct message that has not let this device in takes no posts yet, so the message is kept as unsent.
+        // In a direct message that has not let this device in yet, keep the message as unsent. `sign_unsent` returns
+        // `None` in any other topic.
         let is_plain = referenced.is_none() && draft.files.is_none();
         if let Some((talk, event)) = self.talks.sign_unsent(topic, draft.text, is_plain).await? {
             self.record_in_journal(draft.key, id, event.id()).await?;
@@ -111,14 +128,18 @@ impl Running {
 
         // The message is stored. An error from here on would make the caller send it a second time.
         if let Some(files) = &self.files {
+            // Have scaled-down copies of its pictures made in the background, because a mailbox carries no files.
             files.request_small_copies(id, &post);
         }
         if let Err(failure) = self.complete_new_post(topic, &mut post).await {
             tracing::warn!(why = %failure.in_one_line(), "failed to complete the view of a new post");
         }
+        // Only a private topic counts its `people`. Start asking them whether they have received the post.
         if post.delivery.is_some_and(|it| it.people.is_some()) {
             self.confirmations.expect(id);
         }
+        // If this is a direct message that the other person has not joined yet, they cannot fetch the post. Send them
+        // an encrypted copy of its text through a private topic that both are in.
         self.talks.send_first_messages_of(topic).await;
         Ok(post)
     }
@@ -156,7 +177,8 @@ impl Running {
         }
         let files = post.files.iter_mut().collect();
         stored.add_availability(Some(self), id, files).await?;
-        // A private topic has no roles, so only a reply needs the four reads of its source.
+        // Loading the source, the list of stored topics behind this one, costs several reads of the database. It is
+        // needed only for the author's role and for the parent of a reply, and a private topic has no such roles.
         if topic.group().is_some() && post.reply.is_none() {
             return Ok(());
         }

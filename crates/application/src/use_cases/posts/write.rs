@@ -1,7 +1,13 @@
 //! Posts, edits, reacts and deletes.
 //!
-//! In a direct message that has not opened, an edit or a deletion may mean an unsent message, and must also reach the
-//! first messages that the other person has got. `talks` explains both.
+//! A topic also shows the posts of the *earlier* topics that it has replaced, for example after a theft. A change to
+//! such a post would reach nobody, so `refuse_earlier` refuses it.
+//!
+//! Until both people of a direct message are its members, an edit or a deletion needs two more steps. `talks` explains
+//! the reasons.
+//!
+//! - The message may be *unsent*: it waits on this device, and is no post yet. `change_unsent` then changes it there.
+//! - The other person may have got a copy of the text, a *first message*. `send_first_messages_of` updates that copy.
 
 use kukuri_domain::{EventId, TopicRef};
 
@@ -41,6 +47,8 @@ impl Running {
         id: EventId,
         text: &str,
     ) -> Result<SentView, Failure> {
+        // This fails if a thief may read what is written there, as in a topic that its owner has replaced after a
+        // theft.
         let topic = self.resolve_writable(topic).await?;
         self.stored.refuse_earlier(&topic, id).await?;
         if let Some(sent) = self.change_unsent(&topic, id, Some(text)).await? {
@@ -68,6 +76,8 @@ impl Running {
         topic: &TopicRef,
         id: EventId,
     ) -> Result<SentView, Failure> {
+        // Unlike `resolve_writable`, this also accepts a topic that a thief may read, so the user can still delete
+        // there.
         let topic = self.resolve_handle(topic).await?;
         self.stored.refuse_earlier(&topic, id).await?;
         if let Some(sent) = self.change_unsent(&topic, id, None).await? {
@@ -75,6 +85,7 @@ impl Running {
         }
         let Posted { id, state, .. } = topic.delete(id).await?;
         self.talks.send_first_messages_of(&topic).await;
+        // Remove the files that only the deleted post has used.
         if let Some(files) = &self.files {
             files.release(topic.keys().id).await;
         }

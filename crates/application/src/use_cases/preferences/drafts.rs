@@ -1,11 +1,15 @@
-//! The draft of each topic and thread.
+//! Stores the draft of each topic and thread: the text that the user has typed there and not sent yet.
 //!
-//! A draft belongs to the node on which it was typed. It is a local entry, and each write erases the one before.
-//! Must never share its text: the devices' topic keeps a replaced entry for 30 days, long after the message may
+//! A draft belongs to the node on which it was typed. It is a *local entry*, a key-value entry that never leaves this
+//! device, and each write erases the one before. Must never *share* a draft, which means to write it into the topic
+//! through which the user's devices sync. That topic keeps an overwritten entry for 30 days, long after the message may
 //! have been deleted.
 //!
-//! Releases up to 0.4.0 share their drafts. A node opens such a draft if it has none of its own. When the user changes
+//! Releases up to 0.4.0 share their drafts. A node shows such a draft if it has none of its own. When the user changes
 //! or clears it here, the node deletes the shared one, which would otherwise come back after sending.
+//!
+//! `pending` and `set_pending` read and write the local entry. They have these names because other preferences wait in
+//! the same place until they can be shared.
 
 use kukuri_domain::{EntryKey, EventId, SignedEvent, TopicId, UnixMs};
 
@@ -18,11 +22,12 @@ use crate::{
     views::Changed,
 };
 
+/// Whether this key of the devices' topic is that of a shared draft.
 pub(super) fn is_draft(key: &str) -> bool {
     key.starts_with(SHARED_BY_ID) || key.starts_with(SHARED_BY_NAME)
 }
 
-/// The key of a draft in the devices' topic, and after [`PENDING`] among the local entries.
+/// The key of a draft in the devices' topic. Its local entry has the same key, with [`PENDING`] before it.
 fn key_of(topic: TopicId, thread: Option<EventId>) -> String {
     match thread {
         Some(root) => format!("{SHARED_BY_ID}{topic}\n{root}"),
@@ -48,7 +53,8 @@ impl Reader<'_> {
         Ok(is_cleared.then(String::new))
     }
 
-    /// The draft that an earlier release has shared last, by the id or by the name of its topic.
+    /// Returns the draft that an earlier release has shared. Its key may have the topic's id or the topic's name, and
+    /// the later of the two writes counts.
     async fn shared_draft(
         &self,
         topic: TopicId,
@@ -62,7 +68,8 @@ impl Reader<'_> {
             Some(key) => self.last_write(self.shared, key.as_str()).await?,
             None => None,
         };
-        // A write that expires is only a copy of a draft by id, and its name may belong to another topic by now.
+        // Ignore a write under the name if it expires. It is only a copy of the draft under the id, and the name may
+        // belong to another topic by now.
         let by_name = by_name.as_ref().and_then(SignedEvent::entry);
         let by_name = by_name.filter(|entry| entry.expires_at.is_none());
         let writes = by_id.as_ref().and_then(SignedEvent::entry).into_iter();
@@ -85,7 +92,8 @@ impl Reader<'_> {
 }
 
 impl Writer {
-    /// Stores a draft on this node. An empty text clears it.
+    /// Stores a draft on this node. An empty text clears it. `shared` is the devices' topic, if this device can write
+    /// there.
     pub(crate) async fn set_draft(
         &self,
         shared: Option<&TopicHandle>,
@@ -102,7 +110,8 @@ impl Writer {
         // If this device cannot delete the shared draft now, an empty text hides it until it can.
         let is_stored = !text.is_empty() || (has_shared && shared.is_none());
         self.set_pending(&key, is_stored.then_some(text)).await?;
-        // Behind a draft of this node, the user has not seen the shared one. It stays with the device that wrote it.
+        // Delete the shared draft only if the user has seen it here. If this node had a draft of its own, that one was
+        // shown instead, and the shared one stays for the device that wrote it.
         if has_shared
             && own_text.is_empty()
             && let Some(shared) = shared
@@ -116,7 +125,8 @@ impl Writer {
         Ok(())
     }
 
-    /// Erases the replaced drafts that a crash has left, and the shared ones that left the sync set by `until`.
+    /// Erases the old texts of drafts: the overwritten local ones that a crash has left behind, and the overwritten
+    /// shared ones that the devices have stopped syncing by `until`. Without `until`, the shared ones stay.
     pub(crate) async fn erase_replaced_drafts(&self, until: Option<UnixMs>) -> Result<(), Failure> {
         self.engine.local().erase_replaced(LOCAL).await?;
         let Some(until) = until else { return Ok(()) };

@@ -1,7 +1,8 @@
 //! The title of a topic, which front ends show in place of its name.
 //!
 //! A name is normalised, so that `Rust` and `rust` are one topic. The *original title* is the name as somebody spelled
-//! it, or the other person's name in a talk. The user may have chosen another title, such as a nickname.
+//! it, or the other person's name in a direct message (a *talk*). The user may have chosen another title, such as a
+//! nickname.
 //!
 //! Must never change the name by which requests find a topic.
 
@@ -42,7 +43,7 @@ impl Stored {
             let original = self.spell_name(topic.id, &founded).await?;
             return Ok((original, nickname.or(renamed)));
         }
-        // In a community, the spelling on its page comes before the one that the user typed.
+        // In a community, the spelling that its founder has published comes before the one that the user typed.
         let mut typed = vec![names.get(Named::Spelling(topic.id))];
         if has_founder {
             let source = self.load_source(topic.id, &topic.name, Scope::Circle);
