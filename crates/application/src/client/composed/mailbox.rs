@@ -1,10 +1,17 @@
-//! The wait for a mailbox, and the rule of when a mailbox is enough.
+//! Lets a command wait until its event is in the mailbox, and decides whether the command may then exit.
 //!
-//! A command whose node ends with it waits for two things at once: for a member to receive its event, and for the
-//! mailbox to take it. Once either is enough, the other gets only a moment more.
+//! A command such as `kukuri post` may have started a node only for itself, and nothing is delivered after it exits. So
+//! it waits for two things at once: for the members to receive its event, and for the mailbox to store it. A result is
+//! *enough* if the command may exit with it. Once one wait has such a result, the other gets only a second more.
 //!
-//! Must never send a request about mailboxes unless a topic's view shows one: the node of an earlier release
-//! knows none. Must never fail a command, whose events are stored whatever the relays do.
+//! To *flush* a mailbox is to wait until its relays have been read, and have stored what this device has for them.
+//!
+//! A direct message (a *talk*) is *unopened* until both people are its members. Until then, its invite and copies of
+//! its messages travel through other private topics that both are in, and so through the mailboxes of those.
+//!
+//! Must never send a request about mailboxes unless a topic's view shows one, because the node of an earlier release
+//! does not know these requests. Must never make a command fail, because its events are stored on this device whatever
+//! the relays do.
 
 use std::{pin::pin, time::Duration};
 
@@ -16,16 +23,17 @@ use crate::{
     views::{MailboxRelayState, MailboxView, Reach, Standing, TalkView, TopicView},
 };
 
-/// How long a command waits for a mailbox. A relay that hangs holds back the others for 15 seconds.
+/// How long a command waits for a mailbox. The node uploads nothing until it has read every relay, and it waits 15
+/// seconds for one that hangs, so this must be longer.
 pub const FLUSH_WITHIN: Duration = Duration::from_secs(20);
 
-/// How long commands wait for a member by default. A shorter wait also limits that for the mailbox.
+/// How long commands wait for a member by default. If the user chooses a shorter time, it applies to the mailbox too.
 const USUAL_WAIT: Duration = Duration::from_secs(10);
 
 /// How long one wait goes on after the other has succeeded.
 const GRACE: Duration = Duration::from_secs(1);
 
-/// The reasons for which a sender needs a member, even if the mailbox has the event.
+/// The reasons for which a command must go on waiting for a member, even if the mailbox has the event.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Needs {
     /// The event has files, which do not go into the mailbox.
@@ -37,21 +45,23 @@ pub struct Needs {
 /// The outcome of a wait for the mailbox.
 #[derive(Debug, Default)]
 pub struct Deposit {
-    /// Whether the sender may stop waiting for a member.
+    /// Whether the mailbox will deliver the event, so that the command may stop waiting for a member.
     pub is_enough: bool,
     /// Whether the event is in the mailbox of its own topic.
     pub is_in_mailbox: bool,
-    /// That mailbox, if some member has not confirmed the event.
+    /// The view of that mailbox, if some member has not confirmed the event and so depends on it. The command shows
+    /// this mailbox's warnings.
     pub needed: Option<MailboxView>,
-    /// A mailbox that should have taken the event, and has not.
+    /// The view of a mailbox that should have stored the event, and has not. The command tells the user so.
     pub failed: Option<MailboxView>,
 }
 
 impl Client {
-    /// Waits until an own event is in the mailbox, and decides whether that is enough. The topic must have a mailbox.
+    /// Waits until an event of the user is in the mailbox, and decides whether the command may stop waiting for a
+    /// member. The topic must have a mailbox.
     ///
-    /// `id` is called after the wait, because the node may write an entry anew meanwhile. In a talk that has not
-    /// opened, the event travels through the mailboxes of the topics that its two people share.
+    /// `id` returns the event's id. It is called after the wait, because the node may sign a key-value write again
+    /// meanwhile, which gives it another id.
     pub async fn wait_for_deposit(
         &self,
         view: &TopicView,
@@ -63,13 +73,15 @@ impl Client {
         let may_be_enough = !needs.has_files && !needs.requires_receipt;
         if let Some(talk) = unopened_talk(view) {
             let mut deposit = flush_shared(self, talk.with.pubkey, within).await;
-            // A message that is held back is in no mailbox. A topic that was left meanwhile has no talk.
+            // If the talk has a `hold`, some of its messages stay on this device, for example because a thief could
+            // decrypt them. They are then in no mailbox. If the user has left the topic meanwhile, `talk` is `None`.
             let talk = self.topic(&topic).await.ok().and_then(|it| it.talk);
             deposit.is_enough &= may_be_enough && talk.is_some_and(|it| it.hold.is_none());
             return deposit;
         }
         let mailbox = flush(self, &topic, within).await;
-        // Without receipts the event does not count as deposited.
+        // The receipts say who has the event, and whether the mailbox has it. If they cannot be read, assume that
+        // nobody has it.
         let receipts = self.receipts(&topic, id()).await.ok();
         let people = receipts.and_then(|it| it.delivery).unwrap_or_default();
         let is_needed = people.reach != Reach::Everybody && people.people != Some(0);
@@ -88,13 +100,14 @@ pub fn in_use(topic: &TopicView) -> Option<&MailboxView> {
     topic.mailbox.as_deref().filter(|mailbox| mailbox.is_on())
 }
 
-/// The mailbox of a joined or left topic, if this device uses or clears a relay.
+/// Returns the mailbox of a joined or left topic, if it has a relay that this device uses, or from which this device is
+/// still erasing its parcels.
 pub async fn find(client: &Client, topic: impl Into<TopicRef>) -> Option<MailboxView> {
     let mailbox = client.readable_topic(topic).await.ok()?.mailbox?;
     (!mailbox.relays.is_empty()).then_some(*mailbox)
 }
 
-/// The talk of a topic, while its messages travel through the topics that its two people share.
+/// Returns the topic's talk if it is unopened: this device waits to be let in, or the other person has not joined.
 pub fn unopened_talk(topic: &TopicView) -> Option<&TalkView> {
     let is_unopened = |talk: &&TalkView| {
         !talk.is_over && (topic.standing == Some(Standing::Waiting) || talk.has_come == Some(false))
@@ -102,7 +115,7 @@ pub fn unopened_talk(topic: &TopicView) -> Option<&TalkView> {
     topic.talk.as_ref().filter(is_unopened)
 }
 
-/// How long a command that waits `for_member` waits for the mailbox.
+/// Returns how long a command waits for the mailbox, given how long it waits for a member.
 pub fn patience(for_member: Duration) -> Duration {
     if for_member < USUAL_WAIT {
         for_member
@@ -111,7 +124,8 @@ pub fn patience(for_member: Duration) -> Duration {
     }
 }
 
-/// Waits until the relays of a topic were read and have its parcels, or have failed. The topic must have a mailbox.
+/// Waits until each relay of a topic has been read and has stored this device's parcels, or has failed. Returns the
+/// mailbox as it is then. The topic must have a mailbox.
 pub async fn flush(
     client: &Client,
     topic: impl Into<TopicRef>,
@@ -121,7 +135,7 @@ pub async fn flush(
     client.flush_mailbox(topic.into(), within_ms).await.ok()
 }
 
-/// Flushes the mailboxes of these topics, and returns whether each topic has one that holds its log.
+/// Flushes the mailboxes of these topics, and returns whether every topic's membership log is now in its mailbox.
 pub async fn flush_logs(client: &Client, topics: &[TopicRef], within: Duration) -> bool {
     let began = Instant::now();
     let mut has_all = true;
@@ -154,8 +168,8 @@ pub async fn flush_topics(
     topics
 }
 
-/// Flushes the mailboxes of the topics that the user shares with `person`, which carry the request and the first
-/// messages of a talk. It is enough if one of them is ready for that person.
+/// Flushes the mailboxes of the topics that the user shares with `person`, which carry the invite and the messages of
+/// an unopened talk. The result is enough if one of these mailboxes will deliver them to that person.
 pub async fn flush_shared(client: &Client, person: AuthorId, within: Duration) -> Deposit {
     let mut shared = Vec::new();
     for topic in flush_topics(client, within, |topic| topic.talk.is_none()).await {
@@ -173,20 +187,21 @@ pub async fn flush_shared(client: &Client, person: AuthorId, within: Duration) -
     }
 }
 
-/// Whether a relay has all that this device may put there, and `person` uses the mailbox.
+/// Whether the mailbox will deliver to `person`: uploading is not paused, a relay has this device's parcels, and that
+/// person is not among the members who are `missing` from the mailbox.
 fn is_ready_for(mailbox: &MailboxView, person: AuthorId) -> bool {
     let mut missing = mailbox.missing.iter().flatten();
     mailbox.pause.is_none() && has_ready_relay(mailbox) && missing.all(|it| it.pubkey != person)
 }
 
-/// Whether a relay was read, and has all that this device may put there.
+/// Whether some relay has been read, and has stored all that this device may upload to it.
 pub fn has_ready_relay(mailbox: &MailboxView) -> bool {
     let mut relays = mailbox.relays.iter();
     relays.any(|relay| relay.state == MailboxRelayState::Ready)
 }
 
-/// Runs the wait for a member beside that for the mailbox. Each says whether it has reached enough, and then the
-/// other gets only a moment more.
+/// Runs the wait for a member and the wait for the mailbox at the same time. Each returns whether its result is enough
+/// for the command to exit. If the first to end returns `true`, the other gets only a second more.
 pub async fn wait_for_both(
     member: impl Future<Output = bool>,
     mailbox: impl Future<Output = bool>,
@@ -201,7 +216,7 @@ pub async fn wait_for_both(
 
 async fn finish_other(is_enough: bool, other: impl Future<Output = bool>) {
     if is_enough {
-        // The caller reads what was reached.
+        // A timeout is no error. The caller reads afterwards how far the event has got.
         let _ = timeout(GRACE, other).await;
     } else {
         other.await;

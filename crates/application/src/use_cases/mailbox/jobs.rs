@@ -1,8 +1,10 @@
-//! The work that the mailbox's state machine needs done in the store, the topics and the profile's records.
+//! Does the jobs that the mailbox's state machine asks for. The state machine has no I/O, so it cannot itself reach the
+//! store, the topics or the profile's records.
 //!
 //! A *parcel* is an encrypted Nostr event in which a device leaves its events at a relay for members who are offline.
-//! The `driver` runs each job as a task: decrypt the parcels that were fetched from a relay, store their membership
-//! statements and events, or load this device's own events for sending.
+//! The `driver` runs each job as a task. Three jobs receive parcels: `open` decrypts them, `merge` stores their
+//! membership statements, and `take` stores their events. The fourth, `load`, reads this device's own events for
+//! sending.
 //!
 //! A load must never read the list of members before the events. Otherwise a post that was written after a removal
 //! could be encrypted for the removed member. See [`Snapshot`].
@@ -64,8 +66,8 @@ impl Jobs {
                 let merged = self.merge(topic, statements, writes).await;
                 merged.map(|()| (TopicInput::Merged, None))
             }
-            Job::Load(held) => {
-                let loaded = self.load(topic, held).await;
+            Job::Load(in_parcels) => {
+                let loaded = self.load(topic, in_parcels).await;
                 loaded.map(|(snapshot, lost)| (TopicInput::Loaded(Box::new(snapshot)), Some(lost)))
             }
             Job::Take(mail) => self.take(topic, mail).await.map(|outcome| (outcome, None)),
@@ -93,10 +95,11 @@ impl Jobs {
 
     /// Merges the membership statements of fetched parcels into the topic's membership log.
     ///
-    /// `writes` are the key-value writes in the same parcels, which are normally stored later by `take`. But two
-    /// devices may remove each other, as a stolen device and its owner's other device do, and `take` then gets no
-    /// events of either. One of the two may belong to the topic's owner. So one kind of their writes is stored here:
-    /// the announcement that the topic was replaced by a new one after a theft.
+    /// `writes` are the key-value writes in the same parcels. Normally `take` stores them later, but it gets no events
+    /// of a device that was removed. That matters if two devices have removed each other (`crossed_writers`), as when a
+    /// thief uses a stolen device to remove the victim's other one. If the victim owns the topic, their device may have
+    /// written the notice that they have recreated it, and the members must still get that. So this function stores
+    /// such notices, and no other write.
     async fn merge(
         &self,
         id: TopicId,
@@ -142,24 +145,25 @@ impl Jobs {
 
     /// Loads the events that this device's parcels of a topic should hold, and the members for whom they are encrypted.
     ///
-    /// `held` are the events that the parcels hold now. It also returns the topics that a lost device may be able to
-    /// read.
+    /// `in_parcels` are the events that the parcels hold now. The function also returns the topics that a lost device
+    /// may be able to read.
     async fn load(
         &self,
         topic: TopicId,
-        held: BTreeSet<EventId>,
+        in_parcels: BTreeSet<EventId>,
     ) -> Result<(Snapshot, BTreeSet<TopicId>), Failure> {
         let store = &self.ports.store;
         let query = |are_small_copies, bytes_max| OwnEvents {
             written: loaded_times(self.ports.clock.now().unix),
-            also: held.clone(),
+            also: in_parcels.clone(),
             are_small_copies,
             bytes_max,
         };
         let mut events = store
             .own_events(topic, query(false, CHECKED_BYTES_MAX))
             .await?;
-        // The announcements that the topic was replaced after a theft are always sent, whoever wrote them.
+        // The notices that the topic was recreated after a theft are always sent, whoever wrote them. Keep them apart
+        // from `events`, which may be held back below.
         let mut notices = self.holds.list_notices(topic).await?;
         events.retain(|event| !notices.contains(event));
         // Small copies are scaled-down pictures inside events. They have a size limit of their own.
@@ -170,7 +174,7 @@ impl Jobs {
         small_copies.retain(|copy| !orphans.contains(&copy.id()));
         // Of the events that the parcels hold but that were not loaded now, find those that were deleted or have
         // expired, so that they are erased from the relays.
-        let mut unwanted = held;
+        let mut unwanted = in_parcels;
         for event in notices.iter().chain(&events).chain(&small_copies) {
             unwanted.remove(&event.id());
         }
@@ -185,6 +189,7 @@ impl Jobs {
         let messages = messages
             .map(|event| (event.id(), event.order().at()))
             .collect();
+        // Record when this device first used the mailbox. The warning that it was not read for weeks counts from then.
         self.update_warnings(topic, |it| it.begin(self.ports.clock.now().unix))
             .await;
         let receipts = store
@@ -192,16 +197,16 @@ impl Jobs {
             .await?;
         let newest = store.newest(topic, 1, None).await?.pop();
 
-        // Read the members only now, after the events (see the top of this file). Without statements, this call changes
-        // nothing.
+        // Read the members only now, after the events (see the top of this file). `take_statements` returns them, and
+        // changes nothing when it is given no statements.
         let members = self
             .engine
             .take_statements(topic, BTreeMap::new(), Vec::new())
             .await?;
         let lost = self.holds.find().await?;
         let has_lost_device = lost.contains(&topic) || self.holds.is_recreated(topic).await?;
-        // A thief may be able to decrypt the parcels, so hold back this device's events. Only its requests for a new
-        // member key still go out, because that key shuts the stolen device out.
+        // A thief may be able to decrypt the parcels, so keep this device's events out of them. The exception, which
+        // `is_warning` selects, is a request for a new member key: it helps to shut the stolen device out.
         if has_lost_device {
             events.retain(is_warning);
         }
@@ -296,7 +301,8 @@ impl Jobs {
 
     /// Makes screens refresh the delivery icon (the *dot*) of these events, whose state in the mailbox has changed.
     ///
-    /// An event may be a request for a direct message. Then the first messages that it carries are refreshed too.
+    /// An event may carry copies of the user's posts in a direct message that the other person has not joined yet. Then
+    /// the icons of those posts are refreshed too.
     pub(super) async fn announce_dots(self, id: TopicId, events: Vec<EventId>) {
         let announcing = async {
             for (talk, posts) in self.talks.list_posts_sent_in(&events).await? {
@@ -325,25 +331,29 @@ impl Jobs {
         Ok(())
     }
 
-    /// Updates the stored choices once this device has finished with a relay that a topic no longer uses.
+    /// Records that this device has finished with a relay which a topic no longer uses. The record is `Choices`, which
+    /// lists the relays that the user has chosen for each topic.
     ///
-    /// It has either erased its parcels there, or deposited the news that the user has left the topic.
+    /// Usually the device has *cleared* the relay, which means that it has erased its parcels there. If the user has
+    /// left the topic, the device has uploaded that news instead, and its posts stay at the relay.
     pub(super) async fn forget_cleared(self, topic: TopicId, relay: RelayUrl) {
         let book = &self.ports.book;
         let forgetting = async {
             let stopped = self.engine.stopped(topic).await?;
-            // Keep the topic's other choices while it is joined, or while the user may move back to it from the topic
-            // that has replaced it.
+            // Keep the rest of the topic's record while the topic is joined, or while the user may move back to it from
+            // the topic that has replaced it.
             let is_kept =
                 book.joined_topic(topic).await?.is_some() || stopped == Some(Stopped::Moved);
             let forget = |choices: &mut Choices| {
                 if !is_kept && stopped == Some(Stopped::Left) {
+                    // Remember the relay, so that the posts can be erased there if the user erases the topic.
                     choices.keep_after_leave(topic, &relay);
                 } else {
                     choices.forget_cleared(topic, &relay, is_kept);
                 }
                 choices.relays_of(topic).is_empty()
             };
+            // If the topic has no relay left, its warnings about the mailbox end too.
             if book.update_record(CHOICES, forget).await? {
                 Warnings::forget(book.as_ref(), topic).await?;
             }
