@@ -358,13 +358,13 @@ pub enum LogWhat {
     Withdrew {
         /// The invite; `None` if all invites up to then were closed.
         invite: Option<EventId>,
-        /// Whether it was an invite for one person, and that person had already joined.
+        /// Whether the invite is used up: one person has joined with a single-use invite, or 100 with any other.
         #[serde(default)]
         is_used: bool,
     },
-    /// Somebody joined with an invite.
+    /// Somebody joined, or tried to.
     Joined {
-        /// The invite; `None` for the founder.
+        /// The invite; `None` if they used the owner key instead, as the founder does and anybody with that key can.
         invite: Option<EventId>,
         /// Whether the attempt failed, so that they were not let in.
         #[serde(default)]
