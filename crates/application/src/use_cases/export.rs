@@ -68,11 +68,13 @@ const VALUES_FILE: &str = "values.jsonl";
 /// A topic to export.
 struct Topic {
     view: TopicView,
+    /// The stored topics from which its posts are read. A community or a recreated topic has several.
     source: Source,
     /// The number of its stored posts, for the progress.
     posts: u64,
     pinned: Vec<EventId>,
-    /// The messages of a direct message that has not opened yet, oldest first. They have no posts.
+    /// In a direct message, the messages that were written before both people were members, and whose posts are not on
+    /// this device yet. They come oldest first.
     first_lines: Vec<FirstLine>,
 }
 
@@ -93,6 +95,7 @@ impl Topic {
         };
         let mut first_lines = Vec::new();
         if let Some(talk) = &view.talk {
+            // The view leaves out the messages of a muted person, but an export has them.
             first_lines = stored
                 .list_muted_first_messages(talk.with.pubkey, view.id)
                 .await?;

@@ -1,4 +1,4 @@
-//! Disappearing messages (ADR 0101).
+//! Makes the messages of a private topic disappear after a set time (ADR 0101).
 //!
 //! Any member can set a private topic's *timer*, the lifetime of its new messages (`requests`). A device that writes a
 //! post reads the timer (`views`), and puts the time of expiry into the signed post. When that time comes, the task in
@@ -49,9 +49,10 @@ struct Notices {
     /// The expired own posts that were checked for that count, and are not erased yet.
     #[serde(default)]
     counted: BTreeSet<EventId>,
-    /// Release 0.4.0 kept the latest end among the checked posts instead. The first count resets it.
+    /// Release 0.4.0 had no `counted`, and stored here the latest expiry among the checked posts. The next count skips
+    /// the posts up to that time, and then sets this to 0.
     counted_until: UnixMs,
-    /// When the user said that this device's clock is right, although other clocks outvote it.
+    /// When the user said that this device's clock is right, although the clocks of others say that it is behind.
     #[serde(default)]
     clock_trusted_at: Option<UnixMs>,
 }

@@ -56,6 +56,7 @@ fn time(locale: &Locale, at: UnixMs, pattern: &str) -> String {
     format!("<time datetime=\"{full}\" title=\"{full}\">{shown}</time>")
 }
 
+/// Renders the message that a reply or a quote refers to.
 fn reference(locale: &Locale, reference: &Reference) -> String {
     let Reference::Here(original) = reference else {
         let missing = locale.pick(
@@ -65,7 +66,7 @@ fn reference(locale: &Locale, reference: &Reference) -> String {
         return format!("<blockquote>{}</blockquote>", note(missing));
     };
     let mut html = format!("<b><bdi>{}</bdi></b>", escape(&original.author.name));
-    // The name of a file stands in for a missing text, and is shown with that file already.
+    // A message without text has its file's name as its text. That name is shown with the file, so do not repeat it.
     if original.files.iter().all(|file| file.name != original.text) {
         html += &paragraph(&original.text);
     }
@@ -124,7 +125,8 @@ fn picture(file: &File) -> String {
     format!("<img src=\"{url}\" alt=\"{alt}\"{size} loading=\"lazy\">")
 }
 
-/// With `preload="none"`, the browser decodes nothing of a member's file until the reader presses play.
+/// Renders the player of an audio or video file. With `preload="none"`, the browser decodes nothing of a member's file
+/// until the reader presses play.
 fn player(file: &File, url: &str, poster: Option<&File>) -> String {
     let element = match file.saved.player {
         Some(MediaKind::Audio) => "audio",

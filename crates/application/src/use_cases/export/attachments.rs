@@ -65,7 +65,8 @@ impl<'a> Attachments<'a> {
                 self.save(source, file, month, &mut quoted_counts).await?;
             }
             counts.files += quoted_counts.files;
-            // The original message already counts the files that are left out.
+            // If the quoted message is exported too, its missing and secret files are counted there. Count them here
+            // only if it is not.
             if !quoted.is_in_pages {
                 counts.missing_files += quoted_counts.missing_files;
                 counts.secrets += quoted_counts.secrets;
@@ -76,7 +77,8 @@ impl<'a> Attachments<'a> {
 
     /// Saves a file and its preview, and records their paths in `file`.
     ///
-    /// If a picture is not on this device, the small copy that its author sent through the mailbox is the preview.
+    /// If a picture is not on this device, its preview is made from its *small copy*, the scaled-down version that its
+    /// author sent through the mailbox.
     async fn save(
         &mut self,
         source: &Source,
@@ -111,7 +113,8 @@ impl<'a> Attachments<'a> {
             self.output.append(&path, bytes).await?;
             file.saved.preview = Some(path);
         }
-        // Never remember a small copy. Nothing proves that it shows the file, so another post must not get it.
+        // Remember only a file that was copied. Nothing proves that a small copy really shows the file, so another post
+        // with the same file must not get that preview.
         if file.saved.path.is_some() {
             if self.saved.len() == REMEMBERED_MAX {
                 self.saved.clear();
@@ -189,7 +192,8 @@ pub(super) async fn copy(
     Ok(())
 }
 
-/// Encodes a checked picture anew. Returns `None` for any other file, and for a picture that does not decode.
+/// Makes a preview of a picture that passed `check`. Returns `None` for any other file, and for a picture that does not
+/// decode.
 pub(super) async fn make_preview(
     library: &Library,
     file: FileId,

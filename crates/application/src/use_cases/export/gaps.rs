@@ -33,6 +33,7 @@ pub(super) async fn list(
         .replaces
         .iter()
         .any(|it| it.state != MoveState::Moved);
+    // Check each stored topic from which posts are exported. The `earlier` ones are those that this topic has replaced.
     for holder in list_holders(&topic.source, me) {
         let summary = stored.store.summary(holder, me).await?;
         if let Some(since) = summary.complete_since() {

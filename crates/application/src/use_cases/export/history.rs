@@ -2,6 +2,10 @@
 //!
 //! This module decides which posts are exported. It applies the same rule to the parent of a reply and to a quoted
 //! post, so that a text which is left out cannot appear inside another message. It ignores whom the user has muted.
+//!
+//! A `Source` lists the stored topics behind the exported one, because a community or a recreated topic has several.
+//! *First lines* are the messages of a direct message that were written before both people were members, and whose
+//! posts are not on this device yet.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -75,6 +79,7 @@ impl<'a> History<'a> {
         let parents = Vec::from_iter(BTreeSet::from_iter(parents));
         let mut parents = stored.get_shown_posts(self.source, parents).await?;
         let mut all = Vec::from_iter(posts.iter_mut().chain(&mut parents));
+        // Mark the posts that a thief may have written.
         stored.mark_doubtful(self.source.topic, &mut all).await?;
         let parents = BTreeMap::from_iter(parents.iter().map(|post| (post.event.id(), post)));
 
@@ -108,7 +113,7 @@ impl<'a> History<'a> {
         Ok(posts)
     }
 
-    /// Fills in what this device has of the files of a post, and of the post that it quotes.
+    /// Fills in which files of a post this device has, and does the same for the post that it quotes.
     async fn locate_files(&self, post: &mut PostView) -> Result<(), Failure> {
         let topic = post.earlier_topic_id.unwrap_or(self.source.topic);
         self.locate_files_in(topic, post).await?;
@@ -116,7 +121,8 @@ impl<'a> History<'a> {
             && let Some(quoted) = &mut quote.post
         {
             self.locate_files_in(topic, quoted).await?;
-            // A quote from another public topic does not bring the files along. They may be here for that topic.
+            // A quote from another public topic does not bring the files along. This device may have them in that other
+            // topic.
             if let Some(name) = &quote.from {
                 self.locate_files_in(TopicKeys::public(name.clone()).id, quoted)
                     .await?;
@@ -145,6 +151,7 @@ impl<'a> History<'a> {
         let (lines, later) = self.first_lines.split_at(due);
         self.first_lines = later;
         let to_message = |line: &FirstLine| {
+            // A first line may lack the end of its text, and never has its files. An ellipsis shows that.
             let cut = if line.is_cut || line.files > 0 {
                 "…"
             } else {
@@ -209,7 +216,7 @@ impl<'a> History<'a> {
         }
     }
 
-    /// A reply repeats the first words of its parent.
+    /// Builds what a reply shows of its parent: only the first words.
     fn refer_to_parent(&self, parent: Option<&PostView>) -> Reference {
         let Some(parent) = parent.filter(|it| self.may_repeat(it)) else {
             return Reference::Missing;
@@ -219,7 +226,7 @@ impl<'a> History<'a> {
         Reference::Here(original)
     }
 
-    /// A quote repeats the whole text and the files.
+    /// Builds what a quote shows of the quoted post: the whole text and the files.
     fn refer_to_quoted(&self, quote: &QuoteView) -> Reference {
         let Some(quoted) = quote.post.as_deref().filter(|it| self.may_repeat(it)) else {
             return Reference::Missing;
@@ -230,7 +237,8 @@ impl<'a> History<'a> {
         Reference::Here(original)
     }
 
-    /// Whether a reply or a quote may show this post. A post that a thief may have written would lack its warning there.
+    /// Whether a reply or a quote may show this post. A post that a thief may have written is not repeated, because the
+    /// warning about that would be missing there.
     fn may_repeat(&self, post: &PostView) -> bool {
         self.is_readable(post) && !has_timer(post) && !post.is_doubtful
     }

@@ -9,7 +9,7 @@ use crate::{catalogue::Language, use_cases::export_disk::ExportDisk};
 
 pub(super) struct Locale {
     pub(super) language: Language,
-    /// Knows the machine's time zone.
+    /// The port that knows the machine's time zone.
     pub(super) disk: Arc<dyn ExportDisk>,
     /// The time at which the export began.
     pub(super) now: UnixMs,

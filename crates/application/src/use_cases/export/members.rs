@@ -47,7 +47,8 @@ pub(super) async fn save(
 }
 
 async fn list_roles(local: &Local, topic: &Topic) -> Result<Vec<(AuthorId, Role)>, Failure> {
-    // A direct message shows no roles, and its log lacks the other person until it has opened.
+    // A direct message shows no roles. Its membership log lacks the other person until they have joined, so take the
+    // two people from the view. In the notes to self, both are the user.
     if let Some(talk) = &topic.view.talk {
         let people = [local.stored().profile.author, talk.with.pubkey];
         let mut roles = Vec::from(people.map(|person| (person, Role::Member)));

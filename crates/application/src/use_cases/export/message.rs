@@ -20,7 +20,8 @@ const SECRET_MARKER: &str = "[…]";
 
 #[derive(Serialize)]
 pub(super) struct Message {
-    /// `None` for a message that was written before its direct message opened, and whose post is not here yet.
+    /// `None` for a message of a direct message that was written before both people were members, and whose post is not
+    /// on this device yet.
     pub(super) id: Option<EventId>,
     #[serde(with = "time")]
     pub(super) at: UnixMs,

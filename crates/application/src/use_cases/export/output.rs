@@ -58,6 +58,7 @@ impl Output {
             .await
     }
 
+    /// Creates an empty file for a member's bytes, marked as downloaded. Returns `false` if the name is taken.
     pub(super) async fn create_download(&self, name: &str) -> Result<bool, Failure> {
         let folder = self.folder.clone();
         let name = format!("{}{name}", self.prefix);
@@ -66,6 +67,7 @@ impl Output {
             .await
     }
 
+    /// Moves the finished export into place, and returns the path of its first page.
     pub(super) async fn publish(&self) -> Result<String, Failure> {
         let folder = self.folder.clone();
         self.progress

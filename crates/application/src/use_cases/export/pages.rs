@@ -53,7 +53,7 @@ pub(super) struct TopicPages<'a> {
     locale: &'a Locale,
     topic: &'a Topic,
     gaps: &'a [Gap],
-    /// The gaps that no page of messages has mentioned yet, oldest first.
+    /// The warnings of missing messages that no page has shown yet, oldest first.
     later_gaps: VecDeque<&'a Gap>,
     pages: Vec<Page>,
     /// The local date of the latest message.
@@ -197,7 +197,7 @@ impl<'a> TopicPages<'a> {
         self.push(&html);
     }
 
-    /// Ends the current page with links to its neighbours.
+    /// Ends the current page with links to the previous and the next one.
     fn end_page(&mut self, next: Option<&Link>) {
         let previous = self.pages.iter().rev().nth(1).map(|page| &page.link);
         let previous = previous.map(|it| anchor(&it.path, &format!("‹ {}", it.label)));

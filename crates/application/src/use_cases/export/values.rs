@@ -1,4 +1,4 @@
-//! Writes the entries of a topic in the form that `kv import` reads.
+//! Writes the key-value entries of a topic in the form that `kukuri kv import` reads.
 
 use data_encoding::BASE64;
 use kukuri_domain::{circle::Subject, file::safe_name};
@@ -42,6 +42,7 @@ pub(super) async fn write(
         let mut lines = Vec::new();
         for entry in page.entries {
             let author = entry.author.pubkey;
+            // In a community, leave out the entries of a person whom a moderator has hidden, unless that is the user.
             let hider = source
                 .shown_circle()
                 .and_then(|it| it.hidden_by(Subject::Key(author)));

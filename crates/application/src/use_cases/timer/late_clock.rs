@@ -1,10 +1,11 @@
-//! Refuses a disappearing message that this device's clock would destroy.
+//! Refuses to send a disappearing message that would expire at once, because this device's clock is behind.
 //!
-//! A message's end counts from the writer's clock. If that is behind by more than the timer, as after a dead battery,
-//! the message has ended for everybody else when it arrives, and its writer loses it once the clock is right.
+//! A message's expiry is computed from the writer's clock. If that is behind by more than the timer, as after a dead
+//! battery, the message has already expired for everybody else when it arrives. Its writer loses it too, once the clock
+//! is right.
 //!
-//! The other clocks may be the wrong ones, and a mailbox server may lie. So the user can overrule the refusal, which
-//! must never stop anybody from writing.
+//! The other clocks may be the wrong ones, and a mailbox server may lie. So the user can overrule the refusal by saying
+//! that this clock is right. The check must never leave anybody unable to write.
 
 use chrono::DateTime;
 use kukuri_domain::{ClockView, TopicRef, UnixMs, timer::Timer};
@@ -17,12 +18,14 @@ use crate::{
     use_cases::context::{Running, Stored},
 };
 
-/// The time for which the user's word that the clock is right holds. A jump of the clock ends it too.
+/// How long the check is skipped after the user has said that the clock is right. A jump of the clock out of that
+/// period ends it too.
 const TRUSTED_MS: u64 = Timer::WEEK.ms();
 
 impl Running {
-    /// Fails if the clocks of the connected members and the mailbox servers outvote ours (ADR 0027), and a message
-    /// with this timer would have ended by them already. A clock that follows a time server is never outvoted.
+    /// Fails if the clocks of the connected members and the mailbox servers agree that ours is behind (ADR 0027), and
+    /// by their time a message with this timer would have expired already. A clock that follows a time server is always
+    /// trusted.
     pub(crate) async fn refuse_late_clock(
         &self,
         topic: &TopicHandle,
@@ -36,6 +39,7 @@ impl Running {
         let mut others = topic.list_member_clocks().await?;
         others.extend(self.engine.second_clock().list_relay_clocks(now));
         let votes = others.iter().map(|(_, ahead_ms)| *ahead_ms).collect();
+        // This is the time by the other clocks if they outvote ours, and otherwise our own time.
         let present = ClockView::of(votes, None).present(now.unix);
         let end = timer.end_after(now.unix);
         if present < end {
@@ -47,8 +51,9 @@ impl Running {
         if trusted_at.is_some_and(|at| at.is_within(TRUSTED_MS, now.unix)) {
             return Ok(());
         }
+        // The error names the members and servers by whose clocks the message would have expired.
         others.retain(|(_, ahead_ms)| now.unix.0.saturating_add_signed(*ahead_ms) >= end.0);
-        // Members choose their own names, which must not steer a terminal.
+        // Members choose their own names, so escape the control characters that a terminal would act on.
         let names = others.iter().map(|(it, _)| it.escape_debug().to_string());
         let mut names = Vec::from_iter(names);
         names.sort();

@@ -47,7 +47,8 @@ impl Running {
 }
 
 impl Stored {
-    /// Records that the user has seen the timer's `change`, and the notice of so many `unconfirmed` posts that expired.
+    /// Records that the user has seen the timer's `change`, and the notice that `unconfirmed` of their posts expired
+    /// before every member had confirmed them.
     ///
     /// The count is subtracted and not reset, because more posts may have expired since the notice was shown.
     pub(crate) async fn dismiss_timer_notices(

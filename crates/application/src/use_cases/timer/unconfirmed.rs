@@ -4,7 +4,7 @@
 //! post with a *receipt*. Erasing a post also erases its receipts, so `erasing` calls this first.
 //!
 //! No post may be counted twice. The checked posts are remembered by id and not by time, because a post that was
-//! written under a late clock may end long before those that were checked already.
+//! written while the clock was behind may expire long before those that were checked already.
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
@@ -47,9 +47,11 @@ impl UnconfirmedCounter {
         }
         for (topic, mut posts) in expired {
             let old = all.remove(&topic).unwrap_or_default();
-            // A post stays among the checked ones until it is erased, even if the clock goes back before its end.
+            // A post stays among the checked ones until it is erased, even if the clock goes back to before its expiry.
+            // Otherwise it would be counted again.
             let ids = posts.iter().map(|post| &post.id).chain(&old.counted);
             let own = store.written_here(topic, ids.copied().collect()).await?;
+            // Skip the topic if its record is up to date. `counted_until` is not 0 only in a record of release 0.4.0.
             if own == old.counted && old.counted_until == UnixMs(0) {
                 continue;
             }

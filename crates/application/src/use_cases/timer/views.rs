@@ -70,9 +70,8 @@ impl Stored {
                 revision: write.id(),
                 missed_posts: Vec::new(),
             });
-            // Show the notice of a change unless the user has seen it, or this device made it. The author cannot tell
-            // that, because a stolen device signs with the user's key too. So ask the store, which keeps receipts only
-            // for the events that were written here.
+            // Show the notice of a change unless the user has seen it, or this device made it. The write's author does
+            // not show which device made it, because a stolen device signs with the user's key too. So ask the store.
             let id = write.id();
             let is_new = notices.seen_change != Some(id)
                 && self.store.written_here(topic, vec![id]).await?.is_empty();

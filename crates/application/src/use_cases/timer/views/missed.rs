@@ -1,7 +1,8 @@
-//! Finds the posts that have missed the timer: they have no end, although the topic had a timer when they were written.
+//! Finds the posts that have missed the timer: they never expire, although the topic had a timer when they were
+//! written.
 //!
 //! That happens if the writer's device was offline while the timer was set, or runs 0.3.0 or older. Every reader marks
-//! such a post, and its writer is told so that they can delete it. Must never give the post an end.
+//! such a post, and its writer is told so that they can delete it. Must never make the post expire.
 
 use std::collections::BTreeSet;
 
@@ -20,11 +21,12 @@ use crate::{
 /// The number of the latest changes of a timer that are read. A post from before all of them is not marked.
 const CHANGES_MAX: u32 = 100;
 
-/// The number of the user's latest posts that the notice of a change covers.
+/// The number of the user's latest posts that are checked when the user is told that the timer has changed.
 const OWN_POSTS_MAX: u32 = 100;
 
 impl Stored {
-    /// Sets `has_missed_timer` in posts of `topic` and of its earlier topics.
+    /// Sets `has_missed_timer` in posts of `topic`, and of the earlier topics that it has replaced. Each post is judged
+    /// by the timer of the topic in which it is stored.
     pub(crate) async fn mark_missed_timers(
         &self,
         topic: TopicId,
@@ -32,7 +34,7 @@ impl Stored {
     ) -> Result<(), Failure> {
         let holder = |post: &PostView| post.earlier_topic_id.unwrap_or(topic);
         let mut lasting = Vec::from_iter(posts.iter_mut().filter(|post| {
-            // The warning in a recreated topic is meant to stay.
+            // When an owner recreates a topic, their node posts a warning in the old one. That post is meant to stay.
             post.expires_at.is_none()
                 && post.deleted_at.is_none()
                 && !Self::is_move_warning(post.text())
@@ -75,14 +77,16 @@ impl Stored {
     }
 }
 
-/// Whether the timer was on at a time. If it changed in that very millisecond, it counts as off.
+/// Whether the timer was on at a time. The latest of the `changes` before that time decides. If it changed in that very
+/// millisecond, it counts as off.
 fn was_on(changes: &[StoredEntry], at: UnixMs) -> bool {
     let decides = |change: &StoredEntry| {
         let entry = change.event.entry()?;
         let changed_at = entry.rank.clock.at();
         match Timer::from_entry(&entry) {
             Some(_) => (changed_at < at).then_some(true),
-            // The clock of the member who switched it off may be ahead.
+            // This write switched the timer off. Its author's clock may be ahead, so use the time of its arrival if
+            // that is earlier.
             None => (changed_at.min(change.received_at) <= at).then_some(false),
         }
     };
