@@ -99,25 +99,25 @@ export type AuthorView = {
   name: string | null;
 };
 
-/** Automatic backups that are on. */
+/** The state of automatic backups while they are switched on. */
 export type AutoBackupView = {
-  /** The folder of this device. */
+  /** The folder into which this device writes them. */
   folder: string;
   /** When the newest one was made. */
   made_at: string | null;
-  /** Whether its files are written too. */
+  /** Whether the newest one is complete. Its attached files are written after the database. */
   is_complete: boolean;
   /** The number of days since the last backup, once it is a week or more. */
   overdue_days: number | null;
   /** Why the last attempt failed. */
   failure: Words | null;
-  /** Whether the folder is on the profile's own disk, and is lost with it. Absent if not. */
+  /** Whether the folder is on the profile's own disk, and so would be lost together with the profile. Absent if not. */
   is_on_profile_disk?: boolean;
   /** A neighbouring folder with this device's earlier backups, which have another passphrase. kukuri leaves it alone. */
   earlier_folder?: string;
 };
 
-/** The files of a profile, as a backup treats them. A file counts once, whichever topics have it. */
+/** The files of a profile, as a backup treats them. A file counts once, even if several topics have it. */
 export type BackupFilesView = {
   /** The own and kept files in the backup. */
   included: FileTotal;
@@ -131,9 +131,9 @@ export type BackupFilesView = {
 
 /** What has happened since a backup was made, and so is not in it. */
 export type BackupLacks = {
-  /** The private topics that this person has entered since. */
+  /** The private topics that the user has joined since. */
   topics: Array<TopicName>;
-  /** At least so many posts have come since. */
+  /** The number of posts that have arrived since. Counting stops early, so there may be more. */
   posts: number;
   /** Always empty, and only kept for programs that read it. */
   first_newcomers: Array<TopicName>;
@@ -141,7 +141,7 @@ export type BackupLacks = {
   has_new_device: boolean;
 };
 
-/** A backup that was made and read back. */
+/** A backup that was written, and then read back to check it. */
 export type BackupView = {
   /** Where it is. */
   file: string;
@@ -149,9 +149,9 @@ export type BackupView = {
   file_bytes: number;
   /** When it was made: it has everything up to this time. */
   made_at: string;
-  /** The keys of this person that the file lacks. */
+  /** The user's keys for private topics that the backup lacks, because this device does not have them. */
   missing_keys: Array<MissingKeyView>;
-  /** The files that it holds and lacks; absent if the profile has no file. */
+  /** The counts of the attached files that it holds and lacks; absent if the profile has none. */
   files?: BackupFilesView;
 };
 
@@ -172,11 +172,11 @@ export type Before =
     "time": UnixMs
   };
 
-/** Which bookmarks are wanted. */
+/** A request for a page of bookmarks. */
 export type BookmarkQuery = {
-  /** How many at most, up to `PAGE_POSTS_MAX`. */
+  /** The most bookmarks to return, up to `PAGE_POSTS_MAX`. */
   limit: number;
-  /** Only posts that were kept before this time. */
+  /** Only posts that were bookmarked before this time. */
   before: UnixMs | null;
 };
 
@@ -196,13 +196,13 @@ export type BookmarkView = {
 
 /** A code that signs in one browser. It is a secret. */
 export type BrowserOffer = {
-  /** Its number, for `web.offer` and `web.answer`. */
+  /** Its number, for the requests `web.offer` and `web.answer`. */
   id: number;
   /** The link, with the long code in its fragment. */
   url: string;
   /** The short code, to type at `address`. Empty if the code works from anywhere. */
   code: string;
-  /** When both end. */
+  /** When the link and the short code expire. */
   expires_at: string;
   /** The link without the code. */
   address: string;
@@ -234,7 +234,11 @@ export type BrowserSession = {
   relay_bytes_max: number | null;
 };
 
-/** A browser that is signed in, or whose invites or changes to mailboxes still matter. */
+/**
+ * A browser that is signed in, or a signed-out one whose invites or changes to mailboxes are still in effect.
+ *
+ * Those are listed so that the user can undo what a thief did with a lost phone.
+ */
 export type BrowserView = {
   /** Its id. */
   id: string;
@@ -255,15 +259,15 @@ export type BrowserView = {
   /** How many of the invites that it made are open, and can be closed here. */
   open_invites: number;
   /**
-   * The topics that this device has left while an invite from this browser was open, and so cannot close it. Absent
-   * if there is none.
+   * The topics in which an invite from this browser is open, but cannot be closed because this device has left them.
+   * Absent if there is none.
    */
   open_in_left?: Array<TopicName>;
   /** Who has joined by its invites. */
   newcomers: Array<NewcomerView>;
   /** Its changes to mailboxes, by topic. Absent if there are none. */
   mailboxes?: Array<MailboxChangeView>;
-  /** Whether its session has ended. It is listed while it has open invites, newcomers or changed mailboxes. */
+  /** Whether its session has ended. It stays listed while it has open invites, `newcomers` or changes to mailboxes. */
   is_signed_out: boolean;
   /** Whether it reaches the node from anywhere, through the tunnel. */
   is_anywhere: boolean;
@@ -287,9 +291,12 @@ export type CandidatesView = {
   people: Array<AuthorView>;
   /** Whether an earlier founder had approved them. Otherwise they are the people who have posted in the topic. */
   is_earlier_circle: boolean;
-  /** The first hundred of those who have written, each with a post to judge them by. Empty for an earlier circle. */
+  /** The first hundred of those who have posted, each with a post to judge them by. Empty if `is_earlier_circle`. */
   writers: Array<WaitingView>;
-  /** Whether anybody else has written in the topic. Otherwise founding posts no link. */
+  /**
+   * Whether anybody else has written in the topic. If not, there is nobody to tell, and founding does not post the
+   * new founder's link.
+   */
   has_others: boolean;
 };
 
@@ -299,26 +306,26 @@ export type CandidatesView = {
  */
 export type Cause = "disk_full" | "read_only" | "database_damaged" | "old_program" | "database" | "disk_low" | "keyring_locked" | "keyring_slow" | "no_keyring" | "keys" | "profile_in_use" | "node_version" | "node" | "node_killed" | "port_taken" | "wrong_interface" | "clock_ahead" | "clock_behind" | "false_names" | "proxy" | "proxy_ignored" | "relay_certificate" | "no_internet" | "no_network" | "udp_blocked" | "dht" | "removed" | "invite_ended" | "invite_withdrawn" | "invite_used" | "not_in_topic" | "unknown_to_member" | "other_secret" | "no_secret_yet" | "no_log_yet" | "no_member_online" | "other_version" | "peer_elsewhere" | "relay_only" | "only_ipv6" | "relay_version" | "relay_refuses" | "relay_down" | "no_way_through" | "search_timed_out" | "no_address" | "name_or_clock" | "all_off" | "check_hangs" | "lost_device" | "web_closed" | "web_certificate" | "web_public_url" | "web_loopback" | "web_app" | "push_contact" | "push_failed" | "clock_off" | "dated_ahead" | "time_limit" | "pkarr_relay_down" | "multicast" | "clocks_differ" | "clock_of_member" | "unanswered" | "members_offline" | "nobody_else";
 
-/** What to read again after a change on any device of this person. */
+/** The data that a screen should read again, after a change on any of the user's devices. */
 export type Changed = "inbox" | "preferences" | "drafts" | "names" | "presence" | "photos" | "key_requests";
 
-/** Something that a node needs. */
+/** The subject of a check: something that a node needs. */
 export type CheckName = "node" | "database" | "files" | "backups" | "keyring" | "clock" | "DHT" | "LAN" | "UDP" | "port" | "relay" | "pkarr_relay" | "members" | "private_topics" | "web" | "app";
 
-/** How the check of something that a node needs ended. */
+/** The outcome of one check. */
 export type CheckResult = "ok" | "warn" | "fails" | "skipped";
 
-/** The check of something that a node needs. */
+/** One check with its result. */
 export type CheckView = {
   /** The subject of the check. */
   name: CheckName;
   /** How it ended. */
   result: CheckResult;
-  /** What was found, or why nothing was looked at, in English. */
+  /** What was found, or why the check was skipped, in English. */
   detail: string;
   /** How long it took. */
   took_ms: number;
-  /** What was found, as data. `None` from a node that knows findings which this program does not. */
+  /** What was found, as data. `None` if a node of a newer version sent a finding that this program does not know. */
   finding?: Finding;
   /** What was found, briefly and in every language. */
   words?: Words;
@@ -332,17 +339,17 @@ export type ChecklistLine = {
   topic_id: TopicId;
   /** The most urgent step for any removed device. */
   cure: Cure;
-  /** The other people who are in and have compared logs after the removal. */
+  /** The other members whose devices have confirmed that they know of the removal. */
   heard: Array<AuthorView>;
-  /** The people who have not heard of the removal, and may still serve the device. Empty from 30 days after it. */
+  /** The members who have not confirmed the removal, and may still serve the device. Empty once it is 30 days old. */
   unheard: Array<AuthorView>;
-  /** Whether nobody has answered for 30 days. The line stays open, but warns no more. */
+  /** Whether nobody has answered for 30 days. The line stays open, but no longer causes a warning. */
   is_quiet: boolean;
   /** How this device replaces the stolen key by itself. If it is absent, the user has to follow the cure. */
   replacement?: Replacement;
   /**
-   * The open invites that the thief may have read, if nothing else is left to do. The cure is then `keep_running`,
-   * because earlier clients know no cure for this.
+   * The usable invites that the thief may have read, if nothing else is left to do. The cure is then `keep_running`,
+   * because older front ends know no cure for this.
    */
   open_invites?: OpenInvites;
   /**
@@ -355,32 +362,38 @@ export type ChecklistLine = {
    * it.
    */
   all_clear?: string;
-  /** Whether the line is open and the topic has a mailbox. A thief can then read without meeting a member. */
+  /** Whether the line is open and the topic has a mailbox, where a thief can fetch posts without meeting a member. */
   has_mailbox?: boolean;
 };
 
 /** The steps that are left until no removed device can read or come back. It covers only the topics of this device. */
 export type ChecklistView = {
-  /** The removed devices. Without any, the list is empty. */
+  /** The user's removed devices. Without any, this device has no lines of its own. */
   removed: Array<RemovedDeviceView>;
-  /** Devices that act as this person and are not paired. Pair each again or remove it. */
+  /**
+   * The devices that have access in the user's name, but do not sync with this one. The user should pair each again
+   * or remove it.
+   */
   unpaired: Array<PeerId>;
   /** One line for each private topic that a removed device may know. */
   lines: Array<ChecklistLine>;
-  /** The senders of open requests that a removed device could still accept. */
+  /** The senders of unanswered requests, such as for a direct message, that a stolen device could still accept. */
   open_requests: Array<AuthorId>;
   /** The open lines of paired devices, for topics that have no line here. */
   elsewhere: Array<PairedLinesView>;
-  /** Other people's devices that their owner has removed in one topic, but that are still in another. */
+  /** The devices that another person has removed from one topic, but that still have access to another. */
   still_in: Array<StillInView>;
-  /** The people whose devices disagree about who is in a topic. */
+  /** The warnings that two devices of one person have removed each other from a topic. */
   disputes?: Array<DisputeView>;
   /**
-   * Whether this device is out of a topic because it and another device removed each other. It then needs a new
-   * invite.
+   * Whether this device has lost access to a topic because it and another device removed each other. It then needs a
+   * new invite.
    */
   is_locked_out?: boolean;
-  /** The last line: whether a backup of this device has its keys. Absent if the user wants none, or there is no key. */
+  /**
+   * Whether a backup has this device's present keys, which is the checklist's last step. Absent if the user wants no
+   * backups, or there is no key to back up.
+   */
   is_backed_up?: boolean;
 };
 
@@ -457,13 +470,13 @@ export type CloseChoice = "keep_running" | "minimize" | "quit";
  * reader as a host.
  */
 export type CommunityNews = {
-  /** Its id for `inbox.mark_read`. The item about newcomers has another one each day. */
+  /** Its id for `inbox.mark_read`. The item about newcomers gets a new id each day, and so becomes unread again. */
   id: string;
   /** In which topic. */
   topic: TopicName;
   /** The id of that topic. */
   topic_id: TopicId;
-  /** The time of the label, or of the newest post that waits. */
+  /** When the role was changed, or the time of the newest post that waits for approval. */
   at: string;
   /** Whether no device of this person has marked it as read. */
   is_new: boolean;
@@ -489,7 +502,7 @@ export type CommunityView = {
   pinned: Array<PostView>;
   /** The reader's role. */
   role: CircleRole;
-  /** Who hid the reader. */
+  /** The host who has hidden the reader, if one has. */
   hidden_by: AuthorView | null;
   /** The number of hosts and of people whom they have approved. */
   members: number;
@@ -530,7 +543,7 @@ export type ContactView = {
   author: AuthorView;
   /** The name that only the user sees. */
   nickname: string | null;
-  /** Whether they share a private topic or a talk with the user. */
+  /** Whether they share a private topic or a direct message with the user. */
   is_known: boolean;
   /** Whether the user, or another known person, is shown under the same name. */
   has_namesake: boolean;
@@ -606,26 +619,29 @@ export type Cure =
   };
 
 /**
- * How many people have an own post. A person has it when one of their devices confirms it, or when
- * they have replied or reacted to it.
+ * How many people have received one of the user's posts. A person has it when one of their devices confirms it, or
+ * when they have replied or reacted to it.
  */
 export type DeliveryView = {
   /** How far it has come. */
   reach: Reach;
-  /** The other members who have confirmed it; `None` in a public topic. */
+  /** How many other members have confirmed it; `None` in a public topic. */
   confirmed: number | null;
-  /** All other members; `None` in a public topic. */
+  /** How many other members there are; `None` in a public topic. */
   people: number | null;
   /**
-   * Since when somebody who is counted has not confirmed that they still have the post's files; `None` if all
-   * have within ten minutes.
+   * Since when a counted member's confirmation of the post's files is out of date. Devices repeat that they still
+   * have a file, and this is `None` if all have done so within ten minutes.
    */
   files_unconfirmed_since: string | null;
-  /** Whether a paired device has it, while nobody else has confirmed it. That device may have passed it on. */
+  /**
+   * Whether another of the user's devices has it, while nobody else has confirmed it. That device may have passed it
+   * on.
+   */
   is_on_own_device?: boolean;
   /**
-   * Whether it was read back from a relay of the topic's mailbox, which another person uses too. That says nothing
-   * of the post's files, and only a running node knows it.
+   * Whether it waits in the topic's mailbox: the node has read it back from a Nostr relay that another member uses
+   * too. That says nothing of the post's files, and only a running node knows it.
    */
   is_in_mailbox?: boolean;
 };
@@ -641,7 +657,7 @@ export type DeviceRemovedView = {
   topics: Array<TopicName>;
   /** The private topics in which it stays, because no key on this device can remove it. */
   kept: Array<TopicName>;
-  /** Those of `topics` whose member key it had. With that key a thief can return. */
+  /** Those of `topics` for which it had the user's member key. With that key, a thief can add a device again. */
   has_key_of: Array<TopicName>;
   /** Whether the removal has stopped the sync between the user's devices. The others must be paired again. */
   is_closed: boolean;
@@ -655,10 +671,7 @@ export type DeviceView = {
   since: string;
   /** When this node last saw it online; the present if it is. `None` if it does not know. */
   last_seen: string | null;
-  /**
-   * When this node first met it under the topic's present secret; `None` if it has not since it
-   * started.
-   */
+  /** When this node first saw it use the topic's present secret; `None` if it has not since the node started. */
   secret_since: string | null;
 };
 
@@ -678,7 +691,7 @@ export type DhtView = {
 export type Diagnosis = {
   /** What does not work. */
   cause: Cause;
-  /** The remedy of the failure that a check met. It replaces that of the cause. */
+  /** The remedy of the specific error that a check ran into. It is shown in place of the cause's general remedy. */
   advice: {
     kind: string
   } | null;
@@ -703,8 +716,9 @@ export type DismissalView = {
 };
 
 /**
- * A warning that two devices of one person have removed each other, so one of them may be a thief's. It lists who came
- * in without the other device knowing.
+ * A warning that two devices of one person have removed each other, so one of them may be a thief's.
+ *
+ * It lists the devices and people who joined, and of whom only one of the two devices knew.
  */
 export type DisputeView = {
   /** The topic. */
@@ -715,9 +729,9 @@ export type DisputeView = {
   person: AuthorView;
   /** Whether that is the user. */
   is_own: boolean;
-  /** The devices that came in. */
+  /** The devices that were added without the knowledge of one of the two. */
   devices: Array<PeerId>;
-  /** The other people who came in. */
+  /** The other people who joined without the knowledge of one of the two. */
   people: Array<AuthorView>;
   /** The code with which `topic.all_clear` dismisses this warning. It changes with the warning. */
   code: string;
@@ -737,7 +751,7 @@ export type DraftFile = {
   kind: MediaKind;
   /** Why it is sent as a file, if it is some sort of picture that cannot be shown. */
   no_picture: NoPicture | null;
-  /** Whether its bytes say where it was taken. That matters if they are sent unchanged. */
+  /** Whether its metadata says where it was taken. That matters if the file is sent unchanged. */
   has_location: boolean;
   /** The metadata that is removed from it before sending, unless the user wants the original. */
   cleaning: Cleaning;
@@ -753,7 +767,7 @@ export type DroppedFile = {
   ticket: string | null;
 };
 
-/** An earlier device of the person whose profile comes out of a backup. */
+/** One of the devices that the user had when the backup was made. */
 export type EarlierDeviceView = {
   /** Its endpoint, by which others see it. */
   peer_id: PeerId;
@@ -785,7 +799,7 @@ export type Entries = {
   next: EntryKey | null;
 };
 
-/** A write to an entry in JSON, as it goes over the control socket and comes from the window. */
+/** A write to an entry in JSON, as it goes over the control socket and comes from the page. */
 export type EntryForm = {
   /** The key to write. */
   key: EntryKey;
@@ -828,9 +842,9 @@ export type EntryView = {
   revision: EventId;
   /** By whom. */
   author: AuthorView;
-  /** Its hybrid logical clock, which orders the writes to a key. */
+  /** Its logical timestamp, which orders the writes to a key. */
   clock: Hlc;
-  /** When, by the greatest clock that the author knew of. */
+  /** When it was written, taken from `clock`. It is later than the author's wall time if they had seen a later write. */
   written_at: string;
   /** When the value expires. */
   expires_at: string | null;
@@ -859,7 +873,7 @@ export type ExplainView = {
   state: ConnectionState | null;
   /** Each way of finding members, such as the DHT, in a fixed order. */
   sources: Array<SourceView>;
-  /** Attempts, oldest first. */
+  /** The attempts to find and reach members, oldest first. */
   attempts: Array<AttemptView>;
   /** Who is connected. */
   peers: Array<PeerView>;
@@ -885,17 +899,20 @@ export type ExportView = {
   topics: number;
   /** Exported messages. */
   messages: number;
-  /** Exported values. */
+  /** Exported values of the key-value store. */
   values: number;
   /** Exported files of messages and values. */
   files: number;
-  /** Files that this device lacks, or does not show yet. */
+  /** Files that this device lacks, or hides until the user asks for them. */
   missing_files: number;
-  /** Messages that were left out because they have a timer. */
+  /** Messages that were left out because they are disappearing messages. */
   expiring_messages: number;
   /** Messages that lost an invite or a key, and values and files that were left out because they hold one. */
   secrets: number;
-  /** Topics in which messages may be missing, because they were recreated, long out of touch, or at their quota. */
+  /**
+   * Topics in which messages may be missing, because the topic was recreated after a theft, was not synced for a
+   * long time, or has reached its quota.
+   */
   incomplete_topics: number;
 };
 
@@ -927,19 +944,22 @@ export type FileProgress = {
   state: FileState;
   /** The bytes that are here. */
   have: number;
-  /** Whether it is being fetched, or will be by itself. */
+  /** Whether it is being downloaded, or is queued for that. */
   is_wanted: boolean;
   /** From how many members pieces come at the moment. */
   providers: number;
   /** How many other devices have said that they have it. */
   held_by: number;
-  /** Since when one of those devices has not confirmed that; `None` if all have within ten minutes. */
+  /**
+   * Since when the claim of one of those devices is out of date. Devices repeat that they still have a file, and
+   * this is `None` if all have done so within ten minutes.
+   */
   unconfirmed_since: string | null;
   /** Whether the user keeps it, so that it is never evicted. */
   is_kept: boolean;
   /**
-   * Whether it was fetched in a public topic without the user asking. It then has no preview until `file.fetch` asks
-   * for it, or `file.look` finds that its author is no stranger.
+   * Whether it was fetched in a public topic without the user asking. It is then not shown until the user asks for
+   * it (`file.fetch`), or until it comes onto the screen (`file.look`) and its author is not a stranger.
    */
   is_hidden: boolean;
 };
@@ -962,7 +982,7 @@ export type FileTotal = {
 export type FileUsage = {
   /** The number of complete files. */
   files: number;
-  /** All bytes: of files, parts and previews. */
+  /** The total size of complete files, partly downloaded files and previews. */
   bytes: number;
   /** Of those, the files that the user has posted. */
   own_bytes: number;
@@ -976,13 +996,19 @@ export type FileUsage = {
   preview_bytes: number;
   /** The most that they may take; `None` for no ceiling. */
   ceiling_bytes: number | null;
-  /** Own files that no other device is known to have. */
+  /** The number of the user's files that no other device is known to have. */
   only_here: number;
   /** Whether own, kept and private files take 80 % of the ceiling, or leave no room for one that is missing. */
   is_nearly_full: boolean;
-  /** Of `private_bytes`, the files whose author has no device left in the topic. They are evicted last. */
+  /**
+   * Of `private_bytes`, the files whose author has no device left in the topic. They may be the last copies, so they
+   * are evicted last.
+   */
   last_copy_bytes: number;
-  /** Whether those come near half of a ceiling that is nearly full. Beyond that half they are evicted too. */
+  /**
+   * Whether those last copies may soon be evicted. They are protected up to half of the ceiling. This is set when
+   * they come near that half and `is_nearly_full` is set too.
+   */
   has_last_copies_at_risk: boolean;
 };
 
@@ -992,7 +1018,7 @@ export type FileView = {
   n: number;
   /** Its hash and size. */
   id: FileId;
-  /** The line that stands for it in the event's text, and is not to be shown. */
+  /** The URL that refers to it in the event's text. A front end shows the file in its place. */
   url: string;
   /** A name that is safe to show and to save under. */
   name: string;
@@ -1006,7 +1032,7 @@ export type FileView = {
   width: number | null;
   /** The height that the author claims for a picture. */
   height: number | null;
-  /** The placeholder of a picture. It may be malformed. */
+  /** A blurred placeholder for a picture, in the `blurhash` format. The author wrote it, so it may be malformed. */
   blurhash: string | null;
   /** The author's description. */
   alt: string | null;
@@ -1014,41 +1040,44 @@ export type FileView = {
   duration_ms?: number;
   /** The loudness over time, from 0 to 100. Only a voice message has it. */
   waveform?: Array<number>;
-  /** The number of the picture in the same post that stands for this video. */
+  /** For a video, the number `n` of the file in the same post that is its preview picture. */
   poster?: number;
   /**
-   * The id of an event with a small copy of this picture, to show while the file is not here. A `post` event never
-   * has it.
+   * The id of an event with a small copy of this picture, to show while the file is not here. A subscription's
+   * `post` event never has this field.
    */
   small_copy?: EventId;
   /** Whether it is here, and if not, why. */
   state: FileState;
   /** The bytes that are here. */
   have: number;
-  /** Whether it is being fetched, or will be by itself. */
+  /** Whether it is being downloaded, or is queued for that. */
   is_wanted: boolean;
   /** From how many members pieces come at the moment. */
   providers: number;
   /** How many other devices have said that they have it. */
   held_by: number;
-  /** Since when one of those devices has not confirmed that; `None` if all have within ten minutes. */
+  /**
+   * Since when the claim of one of those devices is out of date. Devices repeat that they still have a file, and
+   * this is `None` if all have done so within ten minutes.
+   */
   unconfirmed_since: string | null;
   /** Whether the user keeps it, so that it is never evicted. */
   is_kept: boolean;
   /**
-   * Whether it was fetched in a public topic without the user asking. It then has no preview until `file.fetch` asks
-   * for it, or `file.look` finds that its author is no stranger.
+   * Whether it was fetched in a public topic without the user asking. It is then not shown until the user asks for
+   * it (`file.fetch`), or until it comes onto the screen (`file.look`) and its author is not a stranger.
    */
   is_hidden: boolean;
 };
 
-/** What is searched for. */
+/** A request to search posts. */
 export type FindQuery = {
   /** Words that must all occur. */
   text: string;
-  /** Where; in all joined topics when `None`. */
+  /** The topic to search. `None` searches all joined topics. */
   topic: TopicRef | null;
-  /** How many at most, up to `PAGE_POSTS_MAX`. */
+  /** The most posts to return, up to `PAGE_POSTS_MAX`. */
   limit: number;
   /** Only posts before this time. */
   before: UnixMs | null;
@@ -1095,7 +1124,7 @@ export type Finding =
     "kind": "backup_failed";
     /** Why. */
     why: Words;
-    /** The days without a backup, from a week on. */
+    /** The number of days without a backup, if that is a week or more. */
     days: number | null;
   }
   | {
@@ -1143,19 +1172,19 @@ export type Finding =
     "kind": "database_sound";
     /** Its size. */
     size: string;
-    /** The topic that takes most of it, if it has a ceiling. */
+    /** The topic that takes the most space, if topics have a quota. */
     largest: TopicRoom | null;
   }
   | {
     "kind": "database_opens";
     /** Its size. */
     size: string;
-    /** How long it was looked through. */
+    /** How long the check ran, in seconds. */
     secs: number;
   }
   | {
     "kind": "local_locks";
-    /** Its type, and the option that makes it so. */
+    /** The type of the file system, and the mount option that keeps its locks local. */
     file_system: string;
   }
   | {
@@ -1163,40 +1192,40 @@ export type Finding =
   }
   | {
     "kind": "files_fit";
-    /** What they take. */
+    /** The space that they take. */
     size: string;
-    /** Their ceiling, if they have one. */
+    /** The quota for files, if there is one. */
     most: string | null;
   }
   | {
     "kind": "files_at_ceiling";
-    /** What files take. */
+    /** The space that all files take. */
     size: string;
-    /** Their ceiling. */
+    /** The quota for files. */
     most: string;
-    /** What the user's own take. */
+    /** The space that the user's own files take. */
     own: string;
-    /** What the kept ones take. */
+    /** The space that the kept files take. */
     kept: string;
-    /** What the others of private topics take. */
+    /** The space that the other files of private topics take. */
     private: string;
   }
   | {
     "kind": "last_copies_at_risk";
-    /** What all files take. */
+    /** The space that all files take. */
     size: string;
-    /** Their ceiling. */
+    /** The quota for files. */
     most: string;
     /** The size of the files whose author has no device left in the topic. */
     last: string;
   }
   | {
     "kind": "files_disk_low";
-    /** What files take. */
+    /** The space that all files take. */
     size: string;
     /** The free room. */
     free: string;
-    /** The room that files leave free. */
+    /** The free space that must remain. Below it, no file is fetched. */
     least: string;
   }
   | {
@@ -1221,7 +1250,7 @@ export type Finding =
   }
   | {
     "kind": "clock_agrees";
-    /** How many have told their time. */
+    /** How many members have reported their time. */
     members: number;
   }
   | {
@@ -1230,7 +1259,7 @@ export type Finding =
     time: string;
     /** How many. */
     members: number;
-    /** How many have told their time. */
+    /** How many members have reported their time. */
     of: number;
   }
   | {
@@ -1242,22 +1271,22 @@ export type Finding =
     "kind": "clock_ahead";
     /** By how much. */
     time: string;
-    /** Of how many. */
+    /** How many members it is ahead of. */
     members: number;
-    /** How many have told their time. */
+    /** How many members have reported their time. */
     of: number;
-    /** Whether it is probably the wrong one. */
+    /** Whether this machine's clock is probably the wrong one. */
     is_wrong: boolean;
   }
   | {
     "kind": "clock_behind";
     /** By how much. */
     time: string;
-    /** Behind how many. */
+    /** How many members it is behind. */
     members: number;
-    /** How many have told their time. */
+    /** How many members have reported their time. */
     of: number;
-    /** Whether it is probably the wrong one. */
+    /** Whether this machine's clock is probably the wrong one. */
     is_wrong: boolean;
   }
   | {
@@ -1270,7 +1299,7 @@ export type Finding =
   }
   | {
     "kind": "dht_answers";
-    /** How many nodes are known by that. */
+    /** How many of its nodes the check has learnt of. */
     nodes: number;
   }
   | {
@@ -1377,7 +1406,7 @@ export type Finding =
     "kind": "not_in_topic";
     /** Which. */
     topic: TopicName;
-    /** Where it stands. */
+    /** Its state there, such as waiting or removed. */
     standing: Standing;
   }
   | {
@@ -1410,7 +1439,7 @@ export type Finding =
     "kind": "public_url_wrong";
     /** The address. */
     url: string;
-    /** What a request to it met, in English. */
+    /** What went wrong with a request to it, in English. */
     cause: string;
   }
   | {
@@ -1461,14 +1490,14 @@ export type Finding =
   }
   | {
     "kind": "mailbox_paused";
-    /** That of which topic. */
+    /** The topic of that mailbox. */
     topic: TopicName;
     /** Why. */
     pause: MailboxPause;
   }
   | {
     "kind": "mailbox_unused";
-    /** That of which topic. */
+    /** The topic of that mailbox. */
     topic: TopicName;
     /** Their names, or the first digits of their keys. */
     people: Array<string>;
@@ -1482,7 +1511,7 @@ export type Finding =
     "kind": "app_served";
     /** The host. */
     url: string;
-    /** How many files were compared with its list. */
+    /** How many files were compared with the list that the host publishes. */
     files: number;
   }
   | {
@@ -1508,9 +1537,13 @@ export type Finding =
     text: string;
   };
 
-/** A first message of a direct message, shown until its post is on this device. */
+/**
+ * A short copy of a message that was sent along with the request for a direct message.
+ *
+ * It is shown until the full post reaches this device, which needs both people to have joined.
+ */
 export type FirstLine = {
-  /** The id for `edit` and `delete`, if the line waits on this device. */
+  /** The id for `edit` and `delete`, if the message was written on this device and still waits there. */
   id: EventId | null;
   /** Who wrote it. */
   author: AuthorView;
@@ -1524,7 +1557,7 @@ export type FirstLine = {
   is_cut: boolean;
   /** Whether the other person wrote it, and the user has not seen it on this device. */
   is_new: boolean;
-  /** Whether the user wrote it, and it waits in the mailbox of a shared topic. */
+  /** Whether the user wrote it, and it waits at the Nostr relays (the mailbox) of a topic that the two share. */
   is_in_mailbox?: boolean;
 };
 
@@ -1579,7 +1612,7 @@ export type FoundView = {
   topic: TopicName;
   /** The id of that topic. */
   topic_id: TopicId;
-  /** The parts of its text that match, in characters: begin, and end exclusive. */
+  /** The ranges of its text that match, counted in characters. The end of each is exclusive. */
   matches: [number, number][];
   /** The event. */
   event: SignedEvent;
@@ -1597,10 +1630,17 @@ export type FoundView = {
   reactions: Array<ReactionView>;
   /** When its author deleted it. Its text must not be shown then. */
   deleted_at: string | null;
-  /** Whether this device has erased it after its deletion. Its event then has no content, and does not verify. */
+  /**
+   * Whether this device has erased it after its deletion. Its event then has no content, so the signature no longer
+   * verifies.
+   */
   is_erased?: boolean;
   /** When it disappears. */
   expires_at?: string;
+  /**
+   * Whether it has no end although the topic had a timer when it was written. Its writer's device had not heard of
+   * the timer, or runs an older version. A `post` event does not have it.
+   */
   has_missed_timer?: boolean;
   /** Its latest edit. */
   edited: EditedView | null;
@@ -1612,29 +1652,40 @@ export type FoundView = {
   files?: Array<FileView>;
   /** The URLs of its files on other servers, to be shown as text and never loaded; none if it was deleted. */
   external_files?: Array<string>;
-  /** The post that it replies to. A `post` event does not have it. */
+  /** The post that it replies to. A subscription's `post` event never has this field. */
   parent?: ParentView;
-  /** How many people have it, if it was written on this device. A `post` event does not have it. */
+  /**
+   * How many people have received it, if it was written on this device. A subscription's `post` event never has this
+   * field.
+   */
   delivery?: DeliveryView;
   /** The role of its author, if the topic has a founder. */
   role?: CircleRole;
   /** The founder or moderator who has hidden this post or its author. */
   hidden_by?: AuthorView;
-  /** The topic in which it was written, if that is one that this topic has replaced. Such a post can only be read. */
+  /**
+   * The earlier topic in which it was written, if the present topic has replaced that one. Such a post can only be
+   * read.
+   */
   earlier_topic_id?: TopicId;
-  /** Whether this device wrote it in a replaced topic, and nobody has confirmed it. It is no longer sent. */
+  /**
+   * Whether this device wrote it in a topic that has since been replaced, and nobody has confirmed it. The node no
+   * longer tries to deliver it.
+   */
   is_undelivered?: boolean;
   /**
-   * Whether a thief may have written or edited it. Its author is an owner who has recreated the topic after a theft,
-   * and it arrived after she reported that. Never show it as the reader's own. A `post` event does not have this
-   * field.
+   * Whether a thief may have written or edited it.
+   *
+   * A stolen device signs in its user's name. This is set if the author is an owner who has recreated the topic
+   * after a theft, and the post arrived after they reported that. Never show it as the reader's own. A
+   * subscription's `post` event never has this field.
    */
   is_doubtful?: boolean;
 };
 
 /**
- * A founder whom the reader could follow: somebody who has posted their link in the topic, or has approved the reader
- * there.
+ * A founder whom the reader could follow: somebody who has posted a link in the topic that names them as its founder,
+ * or has approved the reader there.
  */
 export type FounderView = {
   /** Who. */
@@ -1644,7 +1695,10 @@ export type FounderView = {
    * could forge it.
    */
   first_seen_at: string;
-  /** Whether they have welcomed the reader, who follows nobody and has never followed them. */
+  /**
+   * Whether the reader is offered to follow them: they have approved the reader, who follows no founder now and has
+   * never followed them.
+   */
   is_offered: boolean;
 };
 
@@ -1654,11 +1708,11 @@ export type HeardView = {
   topic: TopicName;
   /** Its id. */
   topic_id: TopicId;
-  /** Whether a device of another person has it. */
+  /** Whether a device of another person has received that statement. */
   heard: boolean;
-  /** Whether there is another person who could hear it. */
+  /** Whether there is another person who could receive it. */
   has_others: boolean;
-  /** Another device of this person that has it, and passes it on. */
+  /** Another of the user's devices that has received it, and will pass it on. */
   own_device: PeerId | null;
 };
 
@@ -1670,7 +1724,10 @@ export type HiddenView = {
   post: EventId | null;
   /** The host. */
   by: AuthorView;
-  /** When it was hidden, by the host's clock. If a new founder has taken the decision over, when that arrived here. */
+  /**
+   * When it was hidden, by the host's clock. If a new founder has adopted the decision of an earlier one, it is the
+   * time at which that arrived here.
+   */
   at: string;
 };
 
@@ -1692,9 +1749,9 @@ export type Hold = "no_private_topic" | "removed" | "lost_device" | "request_end
 export type InStepView = {
   /** Its endpoint. */
   peer: PeerId;
-  /** Since when, without a difference seen in between. */
+  /** Since when every comparison has found the same events. */
   since: string;
-  /** Seen last at this time. */
+  /** When a comparison last found that. */
   last: string;
 };
 
@@ -1706,7 +1763,7 @@ export type InboxItemView = {
   topic_id: TopicId;
   /** Why it is there. */
   reason: InboxReason;
-  /** When it was written, by its author's clock; of several reactions the latest. */
+  /** When it was written, by its author's clock. For several reactions to one post, it is the time of the latest. */
   at: string;
   /** By whom. */
   by: AuthorView;
@@ -1714,7 +1771,7 @@ export type InboxItemView = {
   others: number;
   /** The latest reaction, which is that of `by`. */
   reaction?: string;
-  /** What they wrote, or to which post they reacted. */
+  /** The post that they wrote, or the one to which they reacted. */
   post: PostView;
   /** Its id, the same on each device. Another reaction to the post gives it a new one. */
   id: string;
@@ -1743,22 +1800,22 @@ export type InviteView = {
   at: string;
   /** Whether it is for one person. */
   once: boolean;
-  /** When it ends; `None` for never. */
+  /** When it expires; `None` if it never does. */
   expires_at: string | null;
-  /** Who has come by it. */
+  /** The people who have joined with it. */
   used_by: Array<AuthorView>;
-  /** What the inviter recorded, such as "for Oma". Only their own devices know it. */
+  /** The inviter's label for it, such as "for Oma". Only their own devices know it. */
   label: string | null;
   /**
    * The safety words, while it is open. Only the device that made the ticket knows them, and only if the ticket was
    * made to be passed on by hand.
    */
   words?: string;
-  /** Whether it is used up, has ended or was revoked. */
+  /** Whether it is used up, has expired or was revoked. */
   is_closed: boolean;
 };
 
-/** Somebody who was invited through the topic that they were in. */
+/** Somebody to whom an invite was sent through a topic that they share with the user. */
 export type InvitedView = {
   /** Who. */
   author: AuthorView;
@@ -1829,19 +1886,22 @@ export type LeftTopicView = {
   id: TopicId;
   /** Its latest name on this profile. */
   name: TopicName;
-  /** Whether this device has its owner key. */
+  /** Whether this device has its owner key, which founded it and names its admins. */
   has_owner_key: boolean;
   /** Whether it was a direct message. */
   is_talk: boolean;
-  /** Whether the user has moved to a topic that replaces it, and shows its posts. Absent if not. */
+  /**
+   * Whether the user has moved to a topic that replaces it. That topic then shows this one's posts too. Absent if
+   * not.
+   */
   is_replaced?: boolean;
 };
 
-/** The limits that a public topic has reached. Own events are stored all the same. */
+/** The storage limits that a public topic has reached. The user's own events are stored all the same. */
 export type LimitsView = {
   /** Too many events came at once, so the topic accepts none from others for up to about 20 minutes. */
   is_flooded: boolean;
-  /** It takes no more entries and profiles from others. */
+  /** Its key-value entries and profiles have filled its quota, so it accepts no more of those from others. */
   is_full: boolean;
   /** The circle topic, which has only the events of approved people, is flooded. */
   is_circle_flooded: boolean;
@@ -1853,7 +1913,7 @@ export type LinkPreview = {
   name: TopicName;
   /** The id of the public topic. */
   id: TopicId;
-  /** The founder, with the name by which this device knows them. */
+  /** The founder whose moderation the link suggests, with the name by which this device knows them. */
   founder: AuthorView | null;
   /** The post to show. */
   post: EventId | null;
@@ -1865,13 +1925,16 @@ export type LogEntryView = {
   id: EventId;
   /** When it was written, by the clock of its author. */
   at: string;
-  /** Who wrote it; `None` where no statement says whose the key is. */
+  /** Who wrote it; `None` if no statement says to whom the signing key belongs. */
   by: AuthorView | null;
-  /** The device that wrote a join or a new secret. Any device with the key may have written the others. */
+  /**
+   * The device that wrote a join or a new secret. `None` for other statements, which any device with the signing key
+   * may have written.
+   */
   device: PeerId | null;
   /**
-   * Whether the owner key signed it, or let its author in, after the founding. For that key's signature `by` names
-   * the founder, although anybody who has the key could have made it.
+   * Whether the owner key was used after the founding: it signed this statement, or let its author in. If it signed,
+   * `by` names the founder, although a thief with that key could have done so too.
    */
   by_owner_key?: boolean;
   /** Whether it does not count: its author had no right to it, or the owner undid it. */
@@ -1894,19 +1957,19 @@ export type LogEntryView = {
     "what": "invited";
     /** Whether it is for one person. */
     once: boolean;
-    /** When it ends; `None` for never. */
+    /** When it expires; `None` if it never does. */
     expires_at: string | null;
   }
   | {
     "what": "withdrew";
-    /** Which; `None` for all that there were. */
+    /** The invite; `None` if all invites up to then were closed. */
     invite: EventId | null;
-    /** Whether it was for one person, who had come. */
+    /** Whether the invite is used up: one person has joined with a single-use invite, or 100 with any other. */
     is_used: boolean;
   }
   | {
     "what": "joined";
-    /** By which; `None` for the founder. */
+    /** The invite; `None` if they used the owner key instead, as the founder does and anybody with that key can. */
     invite: EventId | null;
     /** Whether the attempt failed, so that they were not let in. */
     is_refused: boolean;
@@ -1936,13 +1999,13 @@ export type LogView = {
 export type Loss = {
   /** Nobody can get into it: it was erased or destroyed. */
   is_wiped: boolean;
-  /** The person's owner keys were on it. */
+  /** It held owner keys, with which a thief could take over the private topics that the person founded. */
   had_owner_keys: boolean;
 };
 
 /**
- * The changes that a browser has made to a topic's mailbox, and that nobody has changed since. They also affect the
- * direct messages that get their relays from this topic.
+ * The changes that a browser has made to a topic's mailbox, and that nobody has changed since. The user can revert
+ * them if that browser's phone is lost. They also affect the direct messages that get their relays from this topic.
  */
 export type MailboxChangeView = {
   /** The topic. */
@@ -1953,7 +2016,7 @@ export type MailboxChangeView = {
   added: Array<RelayUrl>;
   /** The relays that it dropped. */
   dropped: Array<RelayUrl>;
-  /** The other relays that it said no to. */
+  /** The proposed relays that it declined. */
   declined: Array<RelayUrl>;
   /** Whether it switched the mailbox off. */
   is_switched_off: boolean;
@@ -1969,7 +2032,7 @@ export type MailboxFailure = {
   at: string;
 };
 
-/** A time from which messages may be missing. */
+/** A period from which messages may be missing. */
 export type MailboxGap = {
   /** Its start. */
   from: string;
@@ -1982,19 +2045,19 @@ export type MailboxPause = "lost_device" | "restored" | "too_many_devices" | "fl
 
 /** Relays that a member proposes, and that this device does not use. */
 export type MailboxProposal = {
-  /** The member. A thief of their device can write in their name. */
+  /** The member who proposes them. This proves little, since a thief with their device could sign in their name. */
   by: AuthorView;
   /** The relays. */
   relays: Array<RelayUrl>;
 };
 
-/** One relay of a mailbox. Its times and its failure are those of all topics that use it. */
+/** One relay of a mailbox. Its times and its failure belong to the relay, and are the same for all topics that use it. */
 export type MailboxRelay = {
   /** Its URL. The path may be a secret of the members. */
   url: RelayUrl;
   /** Its state. */
   state: MailboxRelayState;
-  /** Whether this is a direct message that got the relay from a topic which its two people share. */
+  /** Whether the topic is a direct message, and has taken this relay over from a topic which its two people share. */
   is_inherited: boolean;
   /** When it last answered a fetch. */
   read_at: string | null;
@@ -2002,7 +2065,10 @@ export type MailboxRelay = {
   stored_at: string | null;
   /** Its last failure, unless it has recovered. */
   failure: MailboxFailure | null;
-  /** Whether this topic was read there to the end on the present connection, also if the relay refuses writes. */
+  /**
+   * Whether the node has read all of this topic's parcels there since it last connected. That can be true even if
+   * the relay refuses writes.
+   */
   is_read?: boolean;
   /** Whether it has failed for a week while another relay worked. */
   is_replaceable?: boolean;
@@ -2019,23 +2085,26 @@ export type MailboxView = {
   proposal: MailboxProposal | null;
   /** The proposal, if the user has declined all of its relays. They can still accept it. */
   declined: MailboxProposal | null;
-  /** The other members who were not seen at these relays; `None` until one was read. */
+  /** The other members of whom no parcel was found at these relays; `None` until a relay has been read. */
   missing: Array<AuthorView> | null;
-  /** The members who use it but encrypt nothing for this device. They do not know the device yet, or it was removed. */
+  /**
+   * The members who use it but encrypt nothing for this device. They have not yet learnt that this device is a
+   * member, or it was removed.
+   */
   unaware: Array<AuthorView>;
   /** Why posts are not put into it at the moment. */
   pause: MailboxPause | null;
   /** The number of parcels that wait to be uploaded, at all relays together. */
   waiting: number;
-  /** Whether the topic's log, with every removal, is in the mailbox. */
+  /** Whether the topic's membership log, with every removal, is in the mailbox. */
   has_log: boolean;
-  /** The time from which messages may be missing here, because the mailbox was not read for three weeks. */
+  /** The period from which this device may lack messages, because the mailbox was not read for three weeks. */
   gap?: MailboxGap;
-  /** How many own messages that a member has not confirmed are not in the mailbox yet. */
+  /** How many of the user's messages are neither confirmed by every member nor in the mailbox yet. */
   unsent?: number;
   /**
-   * How many unconfirmed own messages were dropped from it or found no room, among the newest few thousand. They may
-   * have arrived all the same.
+   * How many of the user's unconfirmed messages were dropped from the mailbox or did not fit into it. Only the
+   * newest few thousand are checked. They may have reached the members directly all the same.
    */
   left_out?: number;
   /** Whether a copy of this profile runs elsewhere. The two overwrite each other's parcels. */
@@ -2054,19 +2123,19 @@ export type MediaKind = "picture" | "video" | "audio" | "pdf" | "text" | "other"
 /** What happened to somebody in a private topic. */
 export type MemberChange = "came" | "went" | "admin";
 
-/** Somebody who is in. */
+/** A member of a private topic. */
 export type MemberView = {
   /** Who. */
   author: AuthorView;
   /** What they may do. */
   role: Role;
-  /** When they came, by their own clock. */
+  /** When they joined, by their own clock. */
   since: string;
   /** Their devices. */
   devices: Array<DeviceView>;
 };
 
-/** A sign that somebody may be in a topic who should not be, or that members have lost each other. */
+/** A sign that somebody may be in a topic who should not be, or that members can no longer reach each other. */
 export type MemberWarning =
   | {
     "what": "over_quota";
@@ -2097,20 +2166,20 @@ export type MemberWarning =
 
 /** The members of a private topic. */
 export type MembersView = {
-  /** Everybody who is in: the owner, the admins, the others, each by the time they came. */
+  /** All members: first the owner, then the admins, then the others, each group in the order of joining. */
   members: Array<MemberView>;
-  /** What the members should look into. */
+  /** Signs of trouble that the members should check. */
   warnings?: Array<MemberWarning>;
   /**
    * Warnings that the members have not yet accepted this device after a restore. They have their own field, because
-   * earlier clients fail on them among the `warnings`.
+   * the clients of older versions would fail to parse them in `warnings`.
    */
   loss_warnings?: Array<MemberWarning>;
-  /** Those who left and were not removed. Their member key is still in, so an admin can remove them. */
+  /** The people who left, and were not removed. Their member key is still valid, so an admin may want to remove them. */
   left: Array<AuthorView>;
   /** Those of `left` whose devices removed each other. An admin must remove them and invite them again. */
   locked_out?: Array<AuthorView>;
-  /** What this device may do; `None` from a node of an earlier release. */
+  /** What this device may do; `None` if the node runs an older version. */
   access: Access | null;
 };
 
@@ -2135,8 +2204,8 @@ export type MoveOfferView = {
   /** The owner of both. */
   by: AuthorView;
   /**
-   * The safety words of the invite by which this person joined, to be compared with the owner by voice. `None` for
-   * the owner herself.
+   * The safety words of the invite by which this person joined, to be compared with the owner by voice. `None` if
+   * the user is the owner.
    */
   words: string | null;
   /** The texts of those `messages` that nobody has confirmed. */
@@ -2151,7 +2220,11 @@ export type MoveOfferView = {
 /** The user's answer to the offer of a move. */
 export type MoveState = "offered" | "declined" | "moved";
 
-/** The mark that a front end shows beside a name, because anybody can take any name. */
+/**
+ * The warning that a front end shows beside a name, because anybody can take any name.
+ *
+ * A *known* person shares a private topic or a direct message with the user. Everybody else is a stranger.
+ */
 export type NameMark = "plain" | "namesake" | "stranger" | "stranger_with_namesake" | "lookalike";
 
 /** Which help from strangers a node uses. */
@@ -2195,7 +2268,7 @@ export type NodeEvent = {
   topic: TopicName | null;
   /** The id of that topic. */
   topic_id: TopicId | null;
-  /** What has changed, if the event is a `read` without a topic. Earlier releases do not send it. */
+  /** Which data to read again, if the event is a `read` without a topic. A node of an older version does not send it. */
   changed?: Changed;
 } & (
   | {
@@ -2218,10 +2291,17 @@ export type NodeEvent = {
     reactions: Array<ReactionView>;
     /** When its author deleted it. Its text must not be shown then. */
     deleted_at: string | null;
-    /** Whether this device has erased it after its deletion. Its event then has no content, and does not verify. */
+    /**
+     * Whether this device has erased it after its deletion. Its event then has no content, so the signature no longer
+     * verifies.
+     */
     is_erased?: boolean;
     /** When it disappears. */
     expires_at?: string;
+    /**
+     * Whether it has no end although the topic had a timer when it was written. Its writer's device had not heard of
+     * the timer, or runs an older version. A `post` event does not have it.
+     */
     has_missed_timer?: boolean;
     /** Its latest edit. */
     edited: EditedView | null;
@@ -2233,22 +2313,33 @@ export type NodeEvent = {
     files?: Array<FileView>;
     /** The URLs of its files on other servers, to be shown as text and never loaded; none if it was deleted. */
     external_files?: Array<string>;
-    /** The post that it replies to. A `post` event does not have it. */
+    /** The post that it replies to. A subscription's `post` event never has this field. */
     parent?: ParentView;
-    /** How many people have it, if it was written on this device. A `post` event does not have it. */
+    /**
+     * How many people have received it, if it was written on this device. A subscription's `post` event never has this
+     * field.
+     */
     delivery?: DeliveryView;
     /** The role of its author, if the topic has a founder. */
     role?: CircleRole;
     /** The founder or moderator who has hidden this post or its author. */
     hidden_by?: AuthorView;
-    /** The topic in which it was written, if that is one that this topic has replaced. Such a post can only be read. */
+    /**
+     * The earlier topic in which it was written, if the present topic has replaced that one. Such a post can only be
+     * read.
+     */
     earlier_topic_id?: TopicId;
-    /** Whether this device wrote it in a replaced topic, and nobody has confirmed it. It is no longer sent. */
+    /**
+     * Whether this device wrote it in a topic that has since been replaced, and nobody has confirmed it. The node no
+     * longer tries to deliver it.
+     */
     is_undelivered?: boolean;
     /**
-     * Whether a thief may have written or edited it. Its author is an owner who has recreated the topic after a theft,
-     * and it arrived after she reported that. Never show it as the reader's own. A `post` event does not have this
-     * field.
+     * Whether a thief may have written or edited it.
+     *
+     * A stolen device signs in its user's name. This is set if the author is an owner who has recreated the topic
+     * after a theft, and the post arrived after they reported that. Never show it as the reader's own. A
+     * subscription's `post` event never has this field.
      */
     is_doubtful?: boolean;
   }
@@ -2259,7 +2350,7 @@ export type NodeEvent = {
   }
   | {
     "type": "profile";
-    /** Who, with the name that they have now. */
+    /** The author, with the name that they have now. */
     author: AuthorView;
   }
   | {
@@ -2276,9 +2367,9 @@ export type NodeEvent = {
     revision: EventId;
     /** By whom. */
     author: AuthorView;
-    /** Its hybrid logical clock, which orders the writes to a key. */
+    /** Its logical timestamp, which orders the writes to a key. */
     clock: Hlc;
-    /** When, by the greatest clock that the author knew of. */
+    /** When it was written, taken from `clock`. It is later than the author's wall time if they had seen a later write. */
     written_at: string;
     /** When the value expires. */
     expires_at: string | null;
@@ -2407,7 +2498,7 @@ export type OfferState =
   }
   | {
     "state": "asking";
-    /** The three words that the browser shows too. */
+    /** Three words that the browser shows too, so that the user can tell that it is theirs. */
     words: string;
     /** What the browser calls itself. */
     agent: string;
@@ -2421,19 +2512,19 @@ export type OfferState =
     "state": "ended"
   };
 
-/** The open invites of a topic that were made before a theft. */
+/** The invites of a topic that were made before a theft, and can still be used. */
 export type OpenInvites = {
   /** How many. */
   count: number;
   /** Whether this device can revoke them. */
   can_revoke: boolean;
-  /** The other people who can. If there is none, it takes a full device of this person. */
+  /** The other people who can revoke them. If nobody can, the user must do it on one of their full devices. */
   admins: Array<AuthorView>;
 };
 
 /** What an opened backup holds. */
 export type OpenedBackupView = {
-  /** The backup. For a folder it is the newest one there that opens. */
+  /** The path of the backup. If the user named a folder, it is the newest backup there that could be opened. */
   file: string;
   /** Whose profile it is. */
   author: AuthorView;
@@ -2447,7 +2538,7 @@ export type OpenedBackupView = {
   posts: number;
   /** The earlier devices that can read private topics. */
   devices: Array<EarlierDeviceView>;
-  /** The files that it holds and lacks; absent if the profile has no file. */
+  /** The counts of the attached files that it holds and lacks; absent if the profile has none. */
   files?: BackupFilesView;
 };
 
@@ -2496,14 +2587,14 @@ export type OtherCopyView = {
 export type OutOfStepView = {
   /** Its endpoint. */
   peer: PeerId;
-  /** When a comparison last found the same set. */
+  /** When a comparison last found that both devices had the same events. */
   last: string;
 };
 
 /** What became of a write. */
 export type Outcome = "won" | "lost" | "deleted";
 
-/** A device of the person whose profile this is. */
+/** One of the user's devices. */
 export type OwnDeviceView = {
   /** Its endpoint, by which others see it. */
   peer_id: PeerId;
@@ -2513,13 +2604,13 @@ export type OwnDeviceView = {
   is_this: boolean;
   /** When it was first added, by the clock of the device that added it; `None` if it is in no private topic. */
   since: string | null;
-  /** When this node heard of it last; `None` if it has not since it started. */
+  /** When this node last saw it online; `None` if it has not since the node started. */
   last_seen: string | null;
   /** The private topics that it can read. */
   topics: Array<TopicName>;
   /**
-   * How many of the joined topics it does not have yet; `None` if it has not looked yet, or was not
-   * added by `kukuri device add`.
+   * How many of the joined topics it does not have yet; `None` if it has never synced, or was not added by `kukuri
+   * device add`.
    */
   lacks: number | null;
   /** Its name; `None` if it has not published one. */
@@ -2534,11 +2625,14 @@ export type OwnDeviceView = {
 export type OwnDevicesView = {
   /** The devices. */
   devices: Array<OwnDeviceView>;
-  /** How many joined topics they share. */
+  /** The number of joined topics that are synced between them. */
   topics: number;
   /** Whether this device can add others. A limited one cannot. */
   can_add: boolean;
-  /** Whether the devices have stopped syncing because a full one was lost. They must be paired again. */
+  /**
+   * Whether the devices have stopped syncing because a full one was lost, which could read all that they sync. They
+   * must be paired again.
+   */
   is_closed: boolean;
   /** Whether another device of the person has removed this one. */
   is_removed: boolean;
@@ -2548,7 +2642,7 @@ export type OwnDevicesView = {
   checklist: ChecklistView;
 };
 
-/** What only the owner key can do. */
+/** An action that needs the owner key. */
 export type OwnerAct = "name_admin" | "remove";
 
 /** Where the owner key of a topic is. */
@@ -2567,7 +2661,7 @@ export type OwnerKeyView = {
 
 /** The open lines of a paired device. The steps are taken on that device. */
 export type PairedLinesView = {
-  /** Its endpoint. */
+  /** The paired device's endpoint id. */
   peer_id: PeerId;
   /** Its lines, as it last wrote them. */
   lines: Array<ChecklistLine>;
@@ -2592,11 +2686,11 @@ export type ParentView = {
   state: ParentState;
   /** Its author; `None` if it is missing or they are muted. */
   author: AuthorView | null;
-  /** The start of its present text, on one line. Empty unless it is here. */
+  /** The start of its present text, on one line. Empty unless `state` is `here`. */
   line: string;
   /** The kinds of its files, if it has no text. `line` then names the first of them. */
   files?: Array<MediaKind>;
-  /** When it disappears, and this line with it. */
+  /** When it expires. The reply must then stop showing `line`. */
   expires_at?: string;
 };
 
@@ -2629,15 +2723,15 @@ export type PeerView = {
   found_after_ms: number;
   /** Milliseconds that the successful search and dial took. `None` if this node did not dial it. */
   search_ms?: number;
-  /** Topics that are shared with it. */
+  /** The topics in which it is connected to this node. */
   topics: Array<TopicName>;
   /** The ids of those topics, in the same order. */
   topic_ids: Array<TopicId>;
-  /** Since when. */
+  /** When it became connected. */
   connected_at: string;
 };
 
-/** The photo of a person. */
+/** A person's profile photo. */
 export type PersonPhoto = {
   /** Whose. */
   author: AuthorId;
@@ -2675,7 +2769,7 @@ export type PersonView = {
   is_muted: boolean;
 };
 
-/** The photos that are here. */
+/** The profile photos of people and the photos of private topics that this device has. */
 export type PhotosView = {
   /** Those of the user and of the people in their private topics. */
   people: Array<PersonPhoto>;
@@ -2701,13 +2795,13 @@ export type PostLocation = {
   id: EventId;
 };
 
-/** How far a post has come. */
+/** How far a post has been delivered. */
 export type PostState = {
   /** Whether it is on the disk here; always so for a post that is shown. */
   stored: boolean;
-  /** Neighbours that it was broadcast to at the latest broadcast. */
+  /** The number of neighbours to which it was sent in the latest broadcast. */
   sent_to: number;
-  /** Distinct peers that said they hold it. */
+  /** The number of distinct peers that have confirmed that they store it. */
   held_by: number;
 };
 
@@ -2729,10 +2823,17 @@ export type PostView = {
   reactions: Array<ReactionView>;
   /** When its author deleted it. Its text must not be shown then. */
   deleted_at: string | null;
-  /** Whether this device has erased it after its deletion. Its event then has no content, and does not verify. */
+  /**
+   * Whether this device has erased it after its deletion. Its event then has no content, so the signature no longer
+   * verifies.
+   */
   is_erased?: boolean;
   /** When it disappears. */
   expires_at?: string;
+  /**
+   * Whether it has no end although the topic had a timer when it was written. Its writer's device had not heard of
+   * the timer, or runs an older version. A `post` event does not have it.
+   */
   has_missed_timer?: boolean;
   /** Its latest edit. */
   edited: EditedView | null;
@@ -2744,22 +2845,33 @@ export type PostView = {
   files?: Array<FileView>;
   /** The URLs of its files on other servers, to be shown as text and never loaded; none if it was deleted. */
   external_files?: Array<string>;
-  /** The post that it replies to. A `post` event does not have it. */
+  /** The post that it replies to. A subscription's `post` event never has this field. */
   parent?: ParentView;
-  /** How many people have it, if it was written on this device. A `post` event does not have it. */
+  /**
+   * How many people have received it, if it was written on this device. A subscription's `post` event never has this
+   * field.
+   */
   delivery?: DeliveryView;
   /** The role of its author, if the topic has a founder. */
   role?: CircleRole;
   /** The founder or moderator who has hidden this post or its author. */
   hidden_by?: AuthorView;
-  /** The topic in which it was written, if that is one that this topic has replaced. Such a post can only be read. */
+  /**
+   * The earlier topic in which it was written, if the present topic has replaced that one. Such a post can only be
+   * read.
+   */
   earlier_topic_id?: TopicId;
-  /** Whether this device wrote it in a replaced topic, and nobody has confirmed it. It is no longer sent. */
+  /**
+   * Whether this device wrote it in a topic that has since been replaced, and nobody has confirmed it. The node no
+   * longer tries to deliver it.
+   */
   is_undelivered?: boolean;
   /**
-   * Whether a thief may have written or edited it. Its author is an owner who has recreated the topic after a theft,
-   * and it arrived after she reported that. Never show it as the reader's own. A `post` event does not have this
-   * field.
+   * Whether a thief may have written or edited it.
+   *
+   * A stolen device signs in its user's name. This is set if the author is an owner who has recreated the topic
+   * after a theft, and the post arrived after they reported that. Never show it as the reader's own. A
+   * subscription's `post` event never has this field.
    */
   is_doubtful?: boolean;
 };
@@ -2771,13 +2883,13 @@ export type Posts = {
   /** Its posts. */
   posts: Array<PostView>;
   /**
-   * With the newest page of everybody's posts: the late posts that lie before it, oldest first, up to the
-   * same limit. Absent if there are none.
+   * Unread posts that arrived late, and so are older than this page. They come oldest first, up to the same limit,
+   * and only with the newest page of an unfiltered query. Absent if there are none.
    */
   earlier?: Array<PostView>;
 };
 
-/** Who is online and who is typing. Public topics tell neither. */
+/** Who is online and who is typing. Neither is shared in public topics. */
 export type PresenceView = {
   /** The other people whom this device has ever seen online in a joined private topic. */
   people: Array<PersonPresence>;
@@ -2785,11 +2897,11 @@ export type PresenceView = {
   own_devices: Array<PeerId>;
   /** The other people who are typing, without muted ones. */
   typing: Array<TypingView>;
-  /** Whether this device sends and shows typing. */
+  /** Whether this device sends and shows typing indicators. */
   shares_typing: boolean;
   /** How far the others have read this person's posts. Empty unless this device shares read marks. */
   read: Array<ReadView>;
-  /** Whether this device sends and shows read marks; `None` from a node of an earlier release. */
+  /** Whether this device sends and shows read marks; `None` if the node runs an older version. */
   shares_reading: boolean | null;
 };
 
@@ -2831,7 +2943,7 @@ export type PushForm = {
   language: Language;
   /** Whether they show the text of a post. */
   with_text: boolean;
-  /** Whether a message can replace or close a notification. Safari shows each message as a new one. */
+  /** Whether a later push message can replace or close a notification. Safari cannot, and shows each as a new one. */
   can_withdraw: boolean;
 };
 
@@ -2847,7 +2959,7 @@ export type PushOutcome = {
 export type QuoteView = {
   /** The id of the quoted post. */
   id: EventId;
-  /** What the author of the quote says about it; empty if they only show it again. */
+  /** What the author of the quote says about it; empty for a repost, which adds no text. */
   words: string;
   /** The topic from which it comes, if that is another one. */
   from: TopicName | null;
@@ -2862,12 +2974,12 @@ export type QuoteView = {
   hidden_by?: AuthorView;
 };
 
-/** How far an own post has come. The author's own devices never count. */
+/** How far one of the user's posts has been delivered. The user's other devices never count as recipients. */
 export type Reach = "waiting" | "somebody" | "everybody";
 
 /** How often one reaction was given to a post. */
 export type ReactionView = {
-  /** The sign or word; `+` for approval. */
+  /** The emoji or word. `+` means a like. */
   content: string;
   /** By how many authors. */
   count: number;
@@ -2877,15 +2989,15 @@ export type ReactionView = {
   by?: Array<AuthorView>;
 };
 
-/** Which posts are wanted. */
+/** A request for a page of posts. */
 export type ReadQuery = {
-  /** In which topic. */
+  /** The topic to read. */
   topic: TopicRef;
-  /** How many at most, up to `PAGE_POSTS_MAX`. */
+  /** The most posts to return, up to `PAGE_POSTS_MAX`. */
   limit: number;
-  /** Only those before; all when `None`. */
+  /** Only posts before this point. `None` asks for the newest. */
   before: Before | null;
-  /** Only those of this author. */
+  /** Only posts of this author. */
   author: AuthorId | null;
   /** Only the first posts of threads, and answers to posts that are not here. */
   roots: boolean;
@@ -3085,21 +3197,21 @@ export type Reason =
     text: string;
   };
 
-/** Who has an own event. */
+/** The members who have received one of the user's events, and those who have not. */
 export type ReceiptsView = {
-  /** The count; `None` unless it was written on this device, which alone gets its receipts. */
+  /** The count. `None` unless the event was written on this device, because receipts go only to the writing device. */
   delivery: DeliveryView | null;
   /** The other members, in the order in which they confirmed it. Empty in a public topic. */
   recipients: Array<RecipientView>;
 };
 
-/** Another member, and whether they have an own event. */
+/** Another member, and whether they have received the user's event. */
 export type RecipientView = {
   /** Who. */
   author: AuthorView;
   /** Whether one of their devices has confirmed it. */
   has_it: boolean;
-  /** When the first did; `None` also for a receipt that an earlier release stored. */
+  /** When the first of their devices confirmed it. `None` if none has, or if an older version stored the receipt. */
   at: string | null;
 };
 
@@ -3171,9 +3283,12 @@ export type RemadeView = {
   topic: TopicName;
   /** Its id. */
   topic_id: TopicId;
-  /** The members of the old topic who have not come, and were not skipped. */
+  /**
+   * The members of the old topic who have not joined the new one, except those for whom the owner has stopped
+   * waiting.
+   */
   missing: Array<AuthorView>;
-  /** The id of the old topic; `None` from a node of an earlier release. */
+  /** The id of the old topic; `None` if the node runs an older version. */
   old_topic_id: TopicId | null;
   /** Whether the old topic has stopped on this device, so that nothing is left to do. */
   is_finished: boolean;
@@ -3184,7 +3299,10 @@ export type RemadeView = {
    * it.
    */
   joined: Array<JoinedView>;
-  /** Up to 100 keys whose last change may be the thief's, and was not copied. Only `topic.remake` fills it. */
+  /**
+   * Up to 100 keys of the key-value store whose last change was not copied, because the thief may have made it. Only
+   * `topic.remake` fills it.
+   */
   doubtful_entries: Array<string>;
 };
 
@@ -3196,25 +3314,31 @@ export type RemovedDeviceView = {
   name: string | null;
   /** Whether the user said that nobody can get into it. */
   is_wiped: boolean;
-  /** Whether it is a limited device that has always said that it holds no owner key. */
+  /** Whether it is a limited device that has always reported that it holds no topic's owner key. */
   has_no_owner_keys: boolean;
 };
 
 /** The warning in a topic whose owner has recreated it. Nothing can be written there until the user moves or stays. */
 export type ReplacedView = {
-  /** The owner who has recreated it. The thief of her device can write in her name too. */
+  /** The owner who has recreated it. The thief can sign in the owner's name too, so the warning itself may be forged. */
   by: AuthorView;
   /** The new topic; `None` until this person has joined it. */
   new_topic: TopicName | null;
   /** Its id. */
   new_topic_id: TopicId | null;
-  /** Whether the user has moved. The founder's node runs the old topic until everybody has come. */
+  /**
+   * Whether the user has moved. The owner's node keeps the old topic running after that, until all members have
+   * joined the new one.
+   */
   has_moved: boolean;
   /** A topic to which the owner has invited this person, and that has not let them in yet. */
   waits_for?: TopicName;
 };
 
-/** How this device replaces a stolen key in one topic. With it, the user need not follow the cure on the checklist. */
+/**
+ * How this device replaces a stolen key in one topic. The checklist that follows a theft shows this in place of the
+ * manual steps (`Cure`).
+ */
 export type Replacement =
   | {
     "what": "remake";
@@ -3223,7 +3347,7 @@ export type Replacement =
   }
   | {
     "what": "returning";
-    /** Whether the log names nobody else. If nobody ever joined, only the user can end the wait. */
+    /** Whether the membership log names no other person. If nobody ever joined, only the user can end the wait. */
     is_alone: boolean;
   }
   | {
@@ -3246,8 +3370,8 @@ export type ReplacesView = {
   /** What the user has chosen. */
   state: MoveState;
   /**
-   * The time from which messages of the old topic may be missing, if this device moved without syncing after the
-   * owner's notice.
+   * The time from which messages of the old topic may be missing, if this device moved without having synced the old
+   * topic since the owner announced the new one.
    */
   missing_since?: string;
 };
@@ -3284,13 +3408,18 @@ export type RequestView = {
   invited_to: TopicName | null;
   /** When it came. */
   at: string;
-  /** When it ends. */
+  /** When it expires. */
   expires_at: string;
-  /** Whether this person ever wrote with them. */
+  /**
+   * Whether the sender is no stranger: the request came through a private topic, or the user has replied to them
+   * there or has a direct message with them.
+   */
   is_known: boolean;
   /**
-   * The safety words, if the two already have a direct message. The sender could then be a thief, so only the
-   * request `talk` accepts it.
+   * The five safety words to compare with the sender by voice, if the two already have a direct message.
+   *
+   * A request for another one could come from a thief with the sender's stolen device. So `request.accept` refuses
+   * it, and only the request `talk` accepts it.
    */
   anew_words: string | null;
   /** Their newest message, if they ask for their first direct message with the user through a private topic. */
@@ -3310,7 +3439,7 @@ export type RoleChange = {
   author: AuthorView;
   /** Their role now. */
   from: CircleRole;
-  /** Their role then. */
+  /** Their role after the change. */
   to: CircleRole;
 };
 
@@ -3318,17 +3447,20 @@ export type RoleChange = {
 export type SentRequestView = {
   /** To whom. */
   to: AuthorView;
-  /** The topic or talk to which it invites. */
+  /** The private topic or direct message to which it invites. */
   topic: TopicName;
   /** Its id. */
   topic_id: TopicId;
-  /** Whether that is a talk. */
+  /** Whether that is a direct message. */
   is_talk: boolean;
   /** The shared topics through which it is sent. */
   through: Array<TopicId>;
   /** Whether the node has stopped sending it: after 90 days, or because it has no way to. */
   is_undelivered: boolean;
-  /** Whether it is held back because a thief may read every topic that the two share. It is sent when one is safe. */
+  /**
+   * Whether it is held back because a stolen device may still read every topic that the two share, and a thief could
+   * then use the invite. It is sent as soon as one of those topics is safe.
+   */
   waits_for_safe_topic?: boolean;
 };
 
@@ -3551,9 +3683,9 @@ export type StatusView = {
   version: string;
   /** Name of the profile. */
   profile: string;
-  /** The author. */
+  /** The user. */
   author: AuthorView;
-  /** The endpoint. */
+  /** This node's endpoint id. */
   peer_id: PeerId;
   /** Where the secrets are. */
   key_store: KeyStore;
@@ -3569,14 +3701,14 @@ export type StatusView = {
   topics: Array<TopicView>;
   /** The ways of finding members. */
   discovery: DiscoveryView;
-  /** What is known about this machine's clock, by the topic in which most members told their time. */
+  /** What is known about this machine's clock, from the topic in which the most members have reported their time. */
   clock: ClockView;
   /**
-   * Another process that uses the keys of this profile, if one was seen: its folder was copied, and
-   * both run.
+   * Another process that uses the keys of this profile, if one was seen. That happens when the profile's folder was
+   * copied, and both copies run.
    */
   other_copy: OtherCopyView | null;
-  /** What the connections carried. */
+  /** The amount of data that the connections have carried. */
   traffic: TrafficView;
   /** The memory and processor time that the node uses. */
   process: ProcessView;
@@ -3587,15 +3719,15 @@ export type StatusView = {
 /** A step of a backup, a restore, a pairing or an export. */
 export type Step = "waiting" | "copying" | "writing" | "checking" | "restoring" | "adding" | "topics" | "exporting";
 
-/** A device that its owner has removed in one topic, and that can still read another. */
+/** A device that its person has removed from one topic, and that can still read another. */
 export type StillInView = {
-  /** The topic that it is still in. */
+  /** The topic that the device can still read. */
   topic: TopicName;
   /** Its id. */
   topic_id: TopicId;
   /** Whose device it is. */
   person: AuthorView;
-  /** Its endpoint. */
+  /** The device's endpoint id. */
   peer_id: PeerId;
   /** A topic in which it was removed. */
   removed_in: TopicName;
@@ -3621,20 +3753,26 @@ export type TalkView = {
   with: AuthorView;
   /** Whether they have joined; `None` while no node is running. */
   has_come: boolean | null;
-  /** Whether either has left it, or somebody else has used its ticket. `talk` then founds a new one. */
+  /** Whether either has left it, or somebody else has used its invite. The request `talk` then founds a new one. */
   is_over: boolean;
-  /** Whether it is over because they have lost every device that was in it. Meeting a restored one undoes that. */
+  /**
+   * Whether it is over because the other person has lost every device that had access to it. It resumes if this node
+   * meets a device that they have restored from a backup.
+   */
   has_lost_device?: boolean;
   /**
-   * The safety words of the request, until the other person has joined. That person is shown them too if the two had
-   * a direct message before.
+   * The five safety words of the request, which the two can compare by voice. They are present until the other
+   * person has joined. That person is shown them too if the two had a direct message before.
    */
   words: string | null;
-  /** The newest that they wrote, until the posts of the talk have arrived. */
+  /** The newest message that came with their request, until the posts of the direct message have arrived. */
   message?: FirstMessage;
   /** The first messages of both people whose posts are not on this device yet, oldest first. */
   lines?: Array<FirstLine>;
-  /** Why own messages stay on this device until the talk opens; `None` also while no node is running. */
+  /**
+   * Why the user's messages stay on this device until the other person has joined. `None` if they do not, and while
+   * no node is running.
+   */
   hold?: Hold;
 };
 
@@ -3649,9 +3787,9 @@ export type TicketPreview = {
   inviter: AuthorView;
   /** Whether it is for one person. */
   once: boolean;
-  /** When it ends; `None` for never. */
+  /** When it expires; `None` if it never does. */
   expires_at: string | null;
-  /** The safety words. The inviter sees the same if nobody has replaced the ticket. */
+  /** The five safety words, to compare by voice. The inviter sees the same ones if nobody has replaced the ticket. */
   words: string;
 };
 
@@ -3663,11 +3801,14 @@ export type TicketView = {
   id: EventId;
   /** Whether it is for one person. */
   once: boolean;
-  /** When it ends; `None` for never. */
+  /** When it expires; `None` if it never does. */
   expires_at: string | null;
-  /** The words that both sides see. */
+  /** The five safety words, which the invited person sees too. The two compare them by voice. */
   words: string;
-  /** Whether any member who is online can answer it. If not, only the devices that it names can. */
+  /**
+   * Whether any member who is online can let the invited person in. If not, only the devices that the ticket names
+   * can. It is set for an invite that expires.
+   */
   has_meeting_place: boolean;
 };
 
@@ -3683,7 +3824,7 @@ export type TimerView = {
   missed_posts?: Array<EventId>;
 };
 
-/** A file, and a topic for which it is here. */
+/** A file, and a topic for which this device has stored it. */
 export type TopicFile = {
   /** The topic. */
   topic_id: TopicId;
@@ -3734,7 +3875,7 @@ export type TopicPreferences = {
  */
 export type TopicRef = string;
 
-/** How much room a topic takes, and may take. */
+/** The disk space that a topic takes, and its quota. */
 export type TopicRoom = {
   /** Which topic. */
   topic: TopicName;
@@ -3754,7 +3895,10 @@ export type TopicView = {
   visibility: Visibility;
   /** The number of a private topic's present epoch, the period in which its members use one secret. */
   epoch: Epoch;
-  /** Whether this device belongs to it; `None` in a public topic, and while no node is running. */
+  /**
+   * Whether this device is a member of the private topic, waits to be let in, or is out; `None` in a public topic,
+   * and while no node is running.
+   */
   standing?: Standing;
   /** The other person and the state of the conversation, if it is a direct message. */
   talk?: TalkView;
@@ -3762,13 +3906,16 @@ export type TopicView = {
   replaced?: ReplacedView;
   /** The old topic, if this one was recreated to replace it; absent otherwise. */
   replaces?: ReplacesView;
-  /** Its mailbox; absent if this device uses no relay for it, and nobody proposes one. */
+  /**
+   * Its mailbox, the Nostr relays at which messages wait for offline members. Absent if this device uses no relay
+   * for it, and nobody proposes one.
+   */
   mailbox?: MailboxView;
   /** The timer after which new messages disappear; absent while it is off. */
   timer?: TimerView;
   /** The last change of the timer, if another device made it and the user has not seen it here. */
   timer_change?: TimerView;
-  /** Messages of this device that disappeared before every member had confirmed them. Absent if there are none. */
+  /** How many messages from this device disappeared before every member had confirmed them. Absent if there are none. */
   expired_unconfirmed?: number;
   /** The founder whom the user follows in a public topic. */
   founder?: AuthorView;
@@ -3783,7 +3930,7 @@ export type TopicView = {
   original_title?: string;
   /** Which posts cause a notification unless it is muted: the user's choice, or the default. */
   notify?: NotifyLevel;
-  /** The newest post that is not deleted. Only in `topic.list`, and not for a public topic. */
+  /** The newest post that is not deleted. Only the request `topic.list` fills it, and only for a private topic. */
   last_post?: PostView;
   /** The state of its connection; `None` while no node is running. */
   state: ConnectionState | null;
@@ -3793,42 +3940,45 @@ export type TopicView = {
   posts: number;
   /** Posts of others that have arrived since the topic was last read, and are not deleted. */
   unread: number;
-  /** How many of those are late: they lie before a post that was read. Absent if none is. */
+  /** How many of the unread posts arrived late, and so sort before a post that was already read. Absent if none did. */
   late?: number;
   /**
-   * Own posts, edits, reactions and deletions that are dated in the future, and that no member has. `resend`
-   * sends them again. Absent if there are none.
+   * How many of the user's posts, edits, reactions and deletions are dated in the future by a wrong clock, and have
+   * reached no member. The request `resend` sends them again with the present time. Absent if there are none.
    */
   dated_ahead?: number;
   /** When the newest post was written, by its author's clock. */
   last_post_at: string | null;
-  /** Earlier events were dropped for lack of room. `None` while the whole history is kept. */
+  /** The time before which this device has dropped events for lack of space. `None` while the whole history is kept. */
   complete_since: string | null;
-  /** About how much room the events take. */
+  /** The approximate disk space that the events take. */
   stored_bytes: number;
-  /** The part of `stored_bytes` that is kept from before `complete_since`. */
+  /** The part of `stored_bytes` that is taken by events from before `complete_since` which were kept all the same. */
   spared_bytes: number;
   /** The part of `stored_bytes` that the current entries, the profiles and the membership log take. */
   current_bytes: number;
-  /** The most that the rest, the recent events, may take; `None` for no ceiling. */
+  /** The quota for the recent events, which are `stored_bytes` without the two parts above. `None` if there is none. */
   ceiling_bytes: number | null;
   /** A hash of the topic's events, as last sent to the neighbours for comparison. `None` until one was sent. */
   fingerprint: string | null;
-  /** How many members are known to hold the same set now; `None` while no node is running. */
+  /** How many members are known to have the same events as this device now; `None` while no node is running. */
   complete_with: number | null;
-  /** The devices that are known to hold the same set now, sorted by id. */
+  /** The devices that are known to have the same events as this one now, sorted by id. */
   in_step: Array<InStepView>;
-  /** The other members whose set was the same as this one since the node started. Absent if there are none. */
+  /**
+   * The devices that had the same events as this one at some time since the node started, but are not known to now.
+   * Absent if there are none.
+   */
   out_of_step?: Array<OutOfStepView>;
   /** Why the events of other people cannot be stored at the moment; `None` while they can. */
   stalled: StalledView | null;
   /** The limits that a public topic has reached; absent while it has reached none. */
   limits?: LimitsView;
-  /** What its members say about this machine's clock. */
+  /** How this machine's clock compares with the clocks of the topic's members. */
   clock: ClockView;
   /** Counts of the events that were received, stored and refused. */
   counters: Counters;
-  /** How fast posts arrive, and what waits; nothing while no node is running. */
+  /** How fast posts arrive, and how much work is queued. Empty while no node is running. */
   flow: FlowView;
 };
 
@@ -3856,11 +4006,10 @@ export type UnconfirmedMessage = {
   text: string;
   /** The members who have not confirmed it. */
   lacking: Array<AuthorView>;
-  /** Whether any member has. */
+  /** Whether at least one member has confirmed it. */
   is_confirmed_by_any: boolean;
   /** When it disappears. */
   expires_at?: string;
-  has_missed_timer?: boolean;
 };
 
 /** A relay that failed the test which a node runs before it uses one. */
@@ -3881,15 +4030,15 @@ export type Visibility = "public" | "private";
 export type WaitingView = {
   /** Who. */
   author: AuthorView;
-  /** How many of their posts wait. */
+  /** How many posts they have written, all of which wait for the approval. */
   posts: number;
   /** The newest of those. */
   last_post: PostView;
-  /** Whether a former moderator or an earlier founder had welcomed them. */
+  /** Whether a former moderator or an earlier founder had approved them. */
   was_member: boolean;
 };
 
-/** From where a browser must reach the node. */
+/** From where a browser should be able to reach the node. */
 export type WebReach = "machine" | "network" | "anywhere";
 
 /** What a label says. */
@@ -4059,8 +4208,8 @@ export type Requests = {
   /** What a backup that was made at this time lacks. */
   "backup.lacks": { args: { since: UnixMs }; result: BackupLacks };
   /**
-   * Starts a backup into a new file, which the node writes. The passphrase has at least 12 characters.
-   * With `all_files` it holds everybody's files, not only the own and the kept ones.
+   * Starts a backup into a new file, which the node writes. The passphrase has at least 12 characters. With
+   * `all_files` it holds everybody's files, not only the user's own and those marked as kept.
    */
   "backup.start": { args: { file: string; passphrase: string; all_files: boolean }; result: OperationView };
   /**
@@ -4074,7 +4223,10 @@ export type Requests = {
   "bookmark.list": { args: BookmarkQuery; result: Array<BookmarkView> };
   /** Removes a bookmark. Returns the full id of its post. */
   "bookmark.remove": { args: { id: string }; result: EventId };
-  /** The hosts and the page of a public topic, and the reader's role; `None` without a founder. */
+  /**
+   * The founder, moderators, description and pinned posts of a public topic, and the reader's role; `None` without a
+   * founder.
+   */
   "community": { args: { topic: TopicRef }; result: CommunityView | null };
   /**
    * The people whom this person could approve on becoming the founder: those whom the previous founder had approved,
@@ -4090,21 +4242,24 @@ export type Requests = {
   "community.dismissal": { args: { topic: TopicRef; person: AuthorId }; result: DismissalView };
   /**
    * Founds a community: makes this person the founder, welcomes `people`, and sets the description unless it is
-   * blank. With `inherits`, it takes over the earlier founder's pins, hidden people and hidden posts, and without
-   * `about` the description. With an `announcement`, it posts that text and the link, if others have written in
-   * the topic. After a failure, it can be repeated.
+   * blank. With `inherits`, it takes over the earlier founder's pins, hidden people and hidden posts, and also their
+   * description unless `about` is given. With an `announcement`, it posts that text with a link that names the new
+   * founder, if others have written in the topic. After a failure, it can be repeated.
    */
   "community.found": { args: { topic: TopicRef; people: Array<AuthorId>; about: string | null; announcement: string | null; inherits: boolean }; result: TopicView };
   /**
-   * The other founders whom the user could follow in a public topic: those who have posted their link there, or have
-   * approved the user. They are in the order in which they were first seen.
+   * The other founders whom the user could follow in a public topic: those who have posted a link there that names
+   * them as founder, or have approved the user. They are in the order in which they were first seen.
    */
   "community.founders": { args: { topic: TopicRef }; result: Array<FounderView> };
   /** The people and posts that hosts have hidden, the last hidden first. */
   "community.hidden": { args: { topic: TopicRef }; result: Array<HiddenView> };
-  /** Hides a post as a host, or shows it again. */
+  /** Hides a post, or shows it again. Only the founder and moderators may. */
   "community.hide_post": { args: { topic: TopicRef; id: EventId; is_hidden: boolean }; result: null };
-  /** Welcomes or hides people as a host, or names moderators as the founder. Returns how many got a new role. */
+  /**
+   * Approves or hides people, which the founder and moderators may do, or names moderators, which only the founder
+   * may. `word` says which. Returns how many got a new role.
+   */
   "community.label": { args: { topic: TopicRef; people: Array<AuthorId>; word: Word }; result: number };
   /** The founder, the moderators, and then the members by name. */
   "community.members": { args: { topic: TopicRef }; result: Array<CircleMember> };
@@ -4114,7 +4269,7 @@ export type Requests = {
   "community.news": { args: Record<string, never>; result: Array<CommunityNews> };
   /** Sets the description of a topic whose founder is this person. */
   "community.set_about": { args: { topic: TopicRef; about: string }; result: null };
-  /** Follows a founder on all devices of this person, or with `None` goes back to the plain topic. */
+  /** Follows a founder on all devices of this person, or with `None` goes back to the topic without moderation. */
   "community.set_founder": { args: { topic: TopicRef; founder: AuthorId | null }; result: TopicView };
   /**
    * Approves the first people as the founder. It overrules no moderator's decision, not even one that this device
@@ -4127,13 +4282,13 @@ export type Requests = {
   "contact.marks": { args: { authors: Array<AuthorView> }; result: Array<NameMark> };
   /** Gives a person a name on all devices of the user, or removes it. Nobody else sees it. */
   "contact.set_nickname": { args: { author: AuthorId; nickname: string | null }; result: null };
-  /** Asks everybody to delete an own event of the topic: a post or a reaction. */
+  /** Asks everybody to delete one of the user's events in the topic: a post or a reaction. */
   "delete": { args: { topic: TopicRef; id: EventId }; result: SentView };
-  /** The devices of this person, as the private topics know them. */
+  /** The user's devices, as the membership logs of the private topics list them. */
   "device.list": { args: Record<string, never>; result: OwnDevicesView };
   /**
-   * Puts a device of this person out of every private topic, now and later. `device.list` then has the
-   * checklist.
+   * Removes one of the user's devices from every private topic, now and later. `device.list` then has a checklist of
+   * what is left to do.
    */
   "device.remove": { args: { peer_id: PeerId; loss: Loss }; result: DeviceRemovedView };
   /** Names this device, or another one of this person. */
@@ -4142,18 +4297,19 @@ export type Requests = {
   "draft.get": { args: { topic: TopicRef; thread: EventId | null }; result: string | null };
   /** Saves a draft on this node. An empty text clears it, and erases it from the disk. */
   "draft.set": { args: { topic: TopicRef; thread: EventId | null; text: string }; result: null };
-  /** Gives an own post of the topic another text. */
+  /** Replaces the text of one of the user's posts. */
   "edit": { args: { topic: TopicRef; id: EventId; text: string }; result: SentView };
   /** Explains how the topic's members were searched for, and why none is connected if that is so. */
   "explain": { args: { topic: TopicRef }; result: ExplainView };
   /**
-   * Starts an export of a topic, or of all, into a new or empty folder. In any scope it holds what the person
-   * would see. Without a node it sends no events, and `operation.list` has its progress.
+   * Starts an export of a topic, or of all, into a new or empty folder. Whatever the client's scope, it holds what
+   * the app would show the user. Without a node it sends no events, and `operation.list` has its progress.
    */
   "export.start": { args: { topic: TopicRef | null; folder: string; language: Language | null }; result: OperationView };
   /**
-   * Begins or resumes fetching a file, and returns at once. `file` events follow. The node goes on after a
-   * restart, until the file is here or `file.stop` is called. A hidden file is hidden no longer.
+   * Begins or resumes fetching a file, and returns at once. `file` events follow. The node goes on after a restart,
+   * until the file is here or `file.stop` is called. A stranger's file that was hidden until the user asked for it
+   * is now shown.
    */
   "file.fetch": { args: { topic: TopicRef; file: FileId }; result: FileProgress };
   /** Removes a file from this device, which never fetches, shows or serves it again, whoever posts it. */
@@ -4165,23 +4321,26 @@ export type Requests = {
   "file.forget_author": { args: { author: AuthorId }; result: number };
   /** The forgotten files, the last forgotten first. */
   "file.forgotten": { args: Record<string, never>; result: Array<ForgottenView> };
-  /** Sets whether a file stays when room is made, and is in backups. A file that is to be kept is fetched. */
+  /**
+   * Sets whether a file is kept: never evicted to free space, and included in backups. A file that is to be kept is
+   * fetched.
+   */
   "file.keep": { args: { topic: TopicRef; file: FileId; is_kept: boolean }; result: FileProgress };
   /** The posts of a topic that have files, newest first, without those of muted authors. */
   "file.list": { args: { topic: TopicRef; limit: number; before: EventId | null }; result: Array<PostView> };
   /**
-   * Tells the node that up to 256 files are on the screen. It fetches those that need no confirmation, and `file`
-   * events follow. Files that no event names are left out.
+   * Tells the node that up to 256 files are on the screen. It fetches those that it may fetch without asking the
+   * user, and `file` events follow. Files that no event names are left out.
    */
   "file.look": { args: { topic: TopicRef; files: Array<FileId> }; result: Array<FileProgress> };
   /**
-   * The files that no other device is known to have, and that would go with a topic, or without `topic`
-   * with the profile. The topic may be one that was left.
+   * The files that no other device is known to have, and that would be lost if `topic` were erased. Without `topic`,
+   * those that would be lost with the whole profile. The topic may be one that was left.
    */
   "file.only_here": { args: { topic: TopicRef | null }; result: FileTotal };
-  /** This person's files that are not here, and that no device but this other one is known to have. */
+  /** The user's files that only their device `peer_id` is known to have, and that would be lost with it. */
   "file.only_on": { args: { peer_id: PeerId }; result: FileTotal };
-  /** Sets whether `file.look` fetches and shows the pictures of an author who is no contact, on all devices. */
+  /** Sets whether `file.look` fetches and shows the pictures of an author who is not a contact, on all devices. */
   "file.show_always": { args: { author: AuthorId; is_shown: boolean }; result: null };
   /** The authors for whom `file.show_always` is set. */
   "file.shown_authors": { args: Record<string, never>; result: Array<AuthorView> };
@@ -4196,10 +4355,7 @@ export type Requests = {
    * `timer_ms` is the timer of `into` that the user was shown, 0 for none.
    */
   "forward": { args: { topic: TopicRef; id: EventId; into: TopicRef; file: FileId | null; to_public: boolean; with_location: boolean; timer_ms: number | null }; result: PostView };
-  /**
-   * What others wrote for this author in all joined topics, newest first: mentions, answers and
-   * reactions.
-   */
+  /** What others have addressed to the user in all joined topics, newest first: mentions, answers and reactions. */
   "inbox": { args: InboxQuery; result: Array<InboxItemView> };
   /** Marks items of the inbox as read on all devices: these, and all that arrived up to `until`. */
   "inbox.mark_read": { args: { ids: Array<string>; until: UnixMs | null }; result: null };
@@ -4214,15 +4370,15 @@ export type Requests = {
   "kv.list": { args: EntryQuery; result: Entries };
   /** Writes entries, or deletes them. When it returns `Ok`, all are on the disk. */
   "kv.write": { args: { topic: TopicRef; writes: Array<EntryForm> }; result: Array<EntryView> };
-  /** Joins the public topic that a link names. It chooses no founder. */
+  /** Joins the public topic that a link names. It does not follow the founder whom the link may name. */
   "link.join": { args: { link: string; public: boolean }; result: TopicView };
   /** What a link to a public topic names. Nothing is sent, and nothing changes. */
   "link.preview": { args: { link: string }; result: LinkPreview };
-  /** Looks for members of every topic at once, as after a change of the network. */
+  /** Searches for the members of every topic right now, as after a change of the network. */
   "look_again": { args: Record<string, never>; result: null };
   /**
-   * Tries relays, adds them to a topic's mailbox, and proposes them to the members. Without `relays`, a mailbox
-   * that is off gets the first three suggested ones that pass.
+   * Tests relays, adds them to a topic's mailbox, and proposes them to the members. Without `relays`, a mailbox that
+   * is off gets the first three suggested ones that pass.
    */
   "mailbox.add": { args: { topic: TopicRef; relays: Array<string> }; result: SwitchedOnView };
   /**
@@ -4230,7 +4386,10 @@ export type Requests = {
    * any, it answers the present proposal.
    */
   "mailbox.answer": { args: { topic: TopicRef; accept: boolean; relays: Array<string> }; result: MailboxView };
-  /** Dismisses the warnings that messages may be missing here, and that own ones have left the mailbox. */
+  /**
+   * Dismisses the warnings that messages may be missing here, and that some of the user's messages were dropped from
+   * the mailbox.
+   */
   "mailbox.dismiss": { args: { topic: TopicRef }; result: MailboxView };
   /**
    * Removes relays from a topic's mailbox, and from the direct messages that got them from this topic. Without
@@ -4238,13 +4397,13 @@ export type Requests = {
    */
   "mailbox.drop": { args: { topic: TopicRef; relays: Array<string> }; result: MailboxView };
   /**
-   * Replaces the relays of a topic's mailbox that have failed for a week with suggested ones that pass the trial,
-   * and proposes these to the members.
+   * Replaces the relays of a topic's mailbox that have failed for a week with suggested ones that pass the test, and
+   * proposes these to the members.
    */
   "mailbox.replace": { args: { topic: TopicRef }; result: SwitchedOnView };
   /**
-   * Reverts what the browser with this id has changed of a topic's mailbox, and returns that. What was changed
-   * elsewhere since stays.
+   * Reverts the changes that the browser with this id has made to a topic's mailbox, and returns them. Later changes
+   * from elsewhere are kept.
    */
   "mailbox.revert": { args: { topic: TopicRef; browser: string }; result: MailboxChangeView };
   /** The mailbox of a private topic on this device. */
@@ -4252,8 +4411,8 @@ export type Requests = {
   /** The relays of the setting `mailbox.suggested`, in the order in which they are tried. It contacts none. */
   "mailbox.suggested": { args: Record<string, never>; result: Array<RelayUrl> };
   /**
-   * Marks a topic as read up to and including this post. With `seen`, posts that arrived late and lie before it stay
-   * unread unless `seen` names them.
+   * Marks a topic as read up to and including this post. A post that arrived late may sort before it without having
+   * been on the screen. If `seen` is given, such posts stay unread unless it lists them.
    */
   "mark_read": { args: { topic: TopicRef; up_to: EventId; seen: Array<EventId> | null }; result: null };
   /**
@@ -4263,7 +4422,7 @@ export type Requests = {
   "mute": { args: { author: AuthorId }; result: boolean };
   /** The muted authors. */
   "muted": { args: Record<string, never>; result: Array<AuthorView> };
-  /** Asks an operation to undo what it began. It may still succeed, if it was about to. */
+  /** Asks an operation to stop and undo its work. It may still succeed if it was about to finish. */
   "operation.cancel": { args: { id: number }; result: null };
   /** The result of an operation; `None` while it runs. */
   "operation.result": { args: { id: number }; result: OperationResult | null };
@@ -4277,27 +4436,32 @@ export type Requests = {
   /** What a person says about themselves, and which topics the reader shares with them. */
   "person": { args: { author: AuthorId }; result: PersonView };
   /**
-   * The photos of people and private topics that are here. A `read` event with `changed: "photos"` says
-   * when to ask again.
+   * The profile photos of people and the photos of private topics that this device has. A `read` event with
+   * `changed: "photos"` says when to ask again.
    */
   "photo.list": { args: Record<string, never>; result: PhotosView };
-  /** Removes the photo of a private topic, or without a topic the user's own. */
+  /** Removes the photo of a private topic, or without a topic the user's profile photo. */
   "photo.remove": { args: { topic: TopicRef | null }; result: null };
-  /** The pinned posts of a private topic or a founder, newest first, without deleted ones and those of muted authors. */
+  /**
+   * The pinned posts of a private or a moderated topic, newest first, without deleted ones and those of muted
+   * authors.
+   */
   "pin.list": { args: { topic: TopicRef }; result: Array<PostView> };
-  /** Pins a post of a private topic, or as the founder of a public one, or unpins it. `None` if it was so already. */
+  /** Pins or unpins a post. In a public topic, only the founder may. Returns `None` if that changes nothing. */
   "pin.set": { args: { topic: TopicRef; id: EventId; is_pinned: boolean }; result: SentView | null };
   /**
-   * Posts, or answers the post `reply_to`. The node copies the `files` before it answers; with files the
-   * text may be empty. No front end may name any. `timer_ms` is the timer that the user was shown, 0 for none.
+   * Posts, or answers the post `reply_to`. The node copies the `files` before it answers; with files the text may be
+   * empty. The page may not pass `files`, since they are paths on the disk. `timer_ms` is the timer for disappearing
+   * messages that the user was shown, 0 for none. If it is given, the post is refused when the timer has changed
+   * since.
    */
   "post": { args: { topic: TopicRef; text: string; reply_to: EventId | null; timer_ms: number | null }; result: PostView };
-  /**
-   * Those of the ids that are posts which the topic holds, in any order; at most
-   * `PAGE_POSTS_MAX`.
-   */
+  /** The posts of the topic that have these ids, in any order, and at most `PAGE_POSTS_MAX`. Unknown ids are skipped. */
   "posts": { args: { topic: TopicRef; ids: Array<EventId> }; result: Array<PostView> };
-  /** Up to `limit` late posts, oldest first: unread ones that lie before a post that was read. */
+  /**
+   * Up to `limit` unread posts that arrived late, and so sort before a post that was already read. The oldest comes
+   * first.
+   */
   "posts.late": { args: { topic: TopicRef; limit: number }; result: Array<PostView> };
   /** Who is online and who is typing in the private topics. */
   "presence": { args: Record<string, never>; result: PresenceView };
@@ -4308,17 +4472,20 @@ export type Requests = {
    * timer of that topic that the user was shown, 0 for none.
    */
   "quote": { args: { topic: TopicRef; id: EventId; text: string; into: TopicRef | null; timer_ms: number | null }; result: PostView };
-  /** Reacts, or deletes the own reaction with the same content. Returns the post as it is then. */
+  /** Reacts, or deletes the user's reaction with the same content. Returns the post as it is then. */
   "react.toggle": { args: { topic: TopicRef; id: EventId; content: string }; result: PostView };
-  /** Posts of a topic, newest first; also of one that was left, as long as they are here. */
+  /** The posts of a topic, newest first. It also works in a topic that was left, until that is erased. */
   "read": { args: ReadQuery; result: Posts };
   /** Like `read`, but with everybody's posts, even in a moderated topic. */
   "read.all": { args: ReadQuery; result: Posts };
   /** Up to `limit` posts from this one on, oldest first. */
   "read.from": { args: { topic: TopicRef; id: EventId; limit: number }; result: Array<PostView> };
-  /** Sets whether this device sends and shows read marks. It does until this says otherwise. */
+  /**
+   * Sets whether this device tells others how far the user has read, and shows how far they have. It is on by
+   * default.
+   */
   "reading.share": { args: { is_on: boolean }; result: null };
-  /** Which people have confirmed an own event: a post, a reaction or a write. */
+  /** Which people have confirmed one of the user's events: a post, a reaction or a write. */
   "receipts": { args: { topic: TopicRef; id: EventId }; result: ReceiptsView };
   /** Joins the topic to which a request invites. */
   "request.accept": { args: { id: EventId; local_name: TopicName | null }; result: TopicView };
@@ -4329,14 +4496,14 @@ export type Requests = {
    * and within each group the newest.
    */
   "request.list": { args: Record<string, never>; result: Array<RequestView> };
-  /** The requests and personal invites from this device that have no receipt. */
+  /** The requests and personal invites from this device whose recipient has not confirmed them. */
   "request.sent": { args: Record<string, never>; result: Array<SentRequestView> };
   /**
-   * Sends the own posts, edits, reactions and deletions again that are dated in the future. Copies with today's
-   * time and new ids take their place. Returns the number of copies.
+   * Sends again those of the user's posts, edits, reactions and deletions that a wrong clock has dated in the
+   * future. Copies with today's time and new ids take their place. Returns the number of copies.
    */
   "resend": { args: { topic: TopicRef }; result: number };
-  /** Posts that match, newest first. A post is found from the moment on at which it is stored. */
+  /** The posts that match a search, newest first. A post can be found as soon as it is stored. */
   "search": { args: FindQuery; result: Array<FoundView> };
   /**
    * Sets the user's name and description, and publishes them in every topic that is or will be joined. Without a
@@ -4348,15 +4515,16 @@ export type Requests = {
   /**
    * Opens the direct message with a person, a private topic of two. If they have asked for one, this accepts their
    * request. Otherwise it is founded, and they are asked through a topic that both share. With the user's own key,
-   * it opens their notes. After a theft, the request waits while the thief may read every shared private topic, and
-   * goes through a public topic only with `through_public`.
+   * it opens their notes. After a theft, a thief who can read the request could join in the other person's place. So
+   * the request waits while the stolen device may read every shared private topic, and goes through a public topic
+   * only with `through_public`.
    */
   "talk": { args: { person: AuthorId; through_public: boolean }; result: TopicView };
-  /** Records that the user has seen the first messages of a direct message, up to this time. */
+  /** Records that the user has seen the messages that came with the request for a direct message, up to this time. */
   "talk.seen": { args: { topic: TopicRef; until: UnixMs }; result: null };
   /**
-   * A post and the answers in its thread, oldest first; of more than `PAGE_POSTS_MAX` answers
-   * the newest. Empty if the topic holds none of it.
+   * A post and the answers in its thread, oldest first. Of more than `PAGE_POSTS_MAX` answers, only the newest are
+   * returned. Empty if the topic holds none of it.
    */
   "thread": { args: { topic: TopicRef; id: EventId }; result: Array<PostView> };
   /** Reads what an invite claims, and derives its safety words. Nothing is sent, and nothing changes. */
@@ -4369,13 +4537,13 @@ export type Requests = {
   /** Names an admin of a private topic. */
   "topic.admin": { args: { topic: TopicRef; person: AuthorId }; result: null };
   /**
-   * Dismisses the warning with this `code` on all devices: one about devices that removed each other, or about
-   * people who joined after a theft. A later case causes a new warning.
+   * Dismisses the warning with this `code` on all devices. It is about two devices that removed each other, or about
+   * people who joined after a theft and whom the thief may have invited. A later case causes a new warning.
    */
   "topic.all_clear": { args: { topic: TopicRef; code: string }; result: null };
   /**
-   * Confirms the request of `person` that has these safety words: lets their new member key in, closes
-   * all invites, and removes their other keys. Only the owner key confirms an admin.
+   * Confirms the request of `person` that has these safety words: lets their new member key in, closes all invites,
+   * and removes their other keys. Confirming an admin needs the owner key.
    */
   "topic.confirm": { args: { topic: TopicRef; person: AuthorId; words: string }; result: null };
   /**
@@ -4385,13 +4553,17 @@ export type Requests = {
    */
   "topic.create": { args: { name: TopicName; local_name: TopicName | null; spelling: string | null }; result: TopicView };
   /**
-   * Dismisses the notices about a topic's timer on this device: that of the `change` with this revision, and that of
-   * the `unconfirmed` number of messages which disappeared before a member had confirmed them.
+   * Dismisses the notices about a topic's timer on this device. `change` is the revision of the timer that the user
+   * has seen. `unconfirmed` is the number that they were shown of messages which disappeared before every member had
+   * confirmed them.
    */
   "topic.dismiss_timer_notices": { args: { topic: TopicRef; change: EventId | null; unconfirmed: number }; result: null };
-  /** Deletes the posts, the log and the keys of a topic that this device is not in. Nobody is told. */
+  /**
+   * Deletes the posts, the membership log and the keys of a topic of which this device is no longer a member. Nobody
+   * is told.
+   */
   "topic.erase": { args: { topic: TopicRef }; result: null };
-  /** Whether another member has heard of this device's latest removal, invite or leave. */
+  /** Whether another member has received this device's latest removal, invite or leave. */
   "topic.heard": { args: { topic: TopicRef }; result: HeardView };
   /** Makes a ticket for a private topic. Only the devices of this person see the `label`. */
   "topic.invite": { args: { topic: TopicRef; once: boolean; expires_at: UnixMs | null; label: string | null }; result: TicketView };
@@ -4402,9 +4574,9 @@ export type Requests = {
   /** Whether the user has never read a topic, and it has posts from before this device joined. */
   "topic.is_new": { args: { topic: TopicRef }; result: boolean };
   /**
-   * Joins a public topic and begins to look for its members. Joining again changes nothing.
-   * Without a node it is recorded, and the next node joins. Without `public`, the name of a joined
-   * private topic means that one. `spelling` is the name as it was typed, which a node keeps as the title.
+   * Joins a public topic and begins to search for its members. Joining again changes nothing. If no node runs, the
+   * topic is recorded, and joined at the next start. If a joined private topic has the name, that one is returned
+   * unless `public` is set. `spelling` is the name as it was typed, which a node keeps as the title.
    */
   "topic.join": { args: { topic: TopicRef; public: boolean; spelling: string | null }; result: TopicView };
   /** The members who have lost a device, and ask this person to confirm a new key. */
@@ -4422,8 +4594,9 @@ export type Requests = {
   /** The members of a private topic. */
   "topic.members": { args: { topic: TopicRef }; result: MembersView };
   /**
-   * Moves to a topic that replaces another, on all devices, and returns the new one. It gets the name, the nickname
-   * and the settings, and shows the earlier posts. The old one is renamed and stopped, and not left.
+   * Moves to a topic that replaces another, on all devices, and returns the new one. The new one takes over the
+   * name, the nickname and the settings, and also shows the old one's posts. The old one is renamed and stops
+   * running, but the user stays a member of it.
    */
   "topic.move": { args: { topic: TopicRef }; result: TopicView };
   /** What the user should know before moving to a recreated topic. `topic` is the old or the new one. */
@@ -4432,41 +4605,60 @@ export type Requests = {
   "topic.preferences": { args: Record<string, never>; result: Array<TopicPreferences> };
   /**
    * Recreates a private topic whose owner key was stolen, and says which of its members have not joined the new one.
-   * It invites nobody. If this person founded `topic`, the new one gets its entries and its photo, the old one gets
-   * a notice in the `language`, and this person moves. With a `name`, both keep their names. Doing it again, by
-   * either name, founds nothing.
+   * It invites nobody. If the user founded `topic`, the new topic gets its entries and its photo, the old one gets a
+   * post in `language` that warns the members, and the user moves to the new one. The new topic takes over the old
+   * one's name, unless `name` gives it its own. Repeating the request, for the old or the new topic, founds no
+   * further one.
    */
   "topic.remake": { args: { topic: TopicRef; name: TopicName | null; language: Language | null }; result: RemadeView };
   /**
-   * Removes somebody from a private topic and closes all its invites. The others get a new secret.
-   * With `since`, what they did as an admin after that statement is void.
+   * Removes somebody from a private topic and closes all its invites. The others get a new secret. With `since`,
+   * what they did as an admin after the statement that has this id is void.
    */
   "topic.remove": { args: { topic: TopicRef; person: AuthorId; since: EventId | null }; result: null };
   /**
-   * Joins again with the owner key on this device and a new member key. Once it has compared logs with
-   * another person, the node revokes all invites and removes the owner's other member keys.
+   * Lets an owner whose member key was lost or stolen join again with a new one, by the owner key on this device.
+   * Once the node has compared membership logs with another person, it revokes all invites and removes the owner's
+   * other member keys.
    */
   "topic.return": { args: { topic: TopicRef }; result: TopicView };
   /**
-   * Finishes an owner's return without waiting for another member's answer, if this device knows of no other person.
+   * Finishes `topic.return` without waiting for another member's answer, if this device knows of no other person.
    * Anybody who has joined without its knowledge is shut out. Does nothing if no return is waiting.
    */
   "topic.return_alone": { args: { topic: TopicRef }; result: null };
-  /** Closes one invite, or all. With `since`, it also removes the people who joined by it after that statement. */
+  /**
+   * Closes one invite, or all. With `since`, it also removes the people who joined with it after the statement that
+   * has this id.
+   */
   "topic.revoke": { args: { topic: TopicRef; invite: EventId | null; since: EventId | null }; result: null };
-  /** Gives a topic a title on all devices of this person, or removes it. For a talk it names the person. */
+  /**
+   * Gives a topic a title on all devices of this person, or removes it. For a direct message, it sets the other
+   * person's nickname.
+   */
   "topic.set_nickname": { args: { topic: TopicRef; nickname: string | null }; result: TopicView };
-  /** Mutes or unmutes a topic on all devices, and sets which posts notify on this one. `None` changes nothing. */
+  /**
+   * Mutes or unmutes a topic on all devices, and sets which posts notify on this one. A parameter that is `None`
+   * leaves its setting unchanged.
+   */
   "topic.set_preferences": { args: { topic: TopicRef; is_muted: boolean | null; notify: NotifyLevel | null }; result: null };
   /**
-   * Sets how long the new messages of a private topic last, for all members: from a day to four weeks, or with 0
-   * for ever. `None` if it was so already.
+   * Sets how long the new messages of a private topic last, for all members: from a day to four weeks, or with 0 for
+   * ever. Returns `None` if that changes nothing.
    */
   "topic.set_timer": { args: { topic: TopicRef; duration_ms: number }; result: SentView | null };
   /** Stops waiting for a member of `topic` to join the recreated topic that has replaced it. */
   "topic.skip": { args: { topic: TopicRef; person: AuthorId }; result: RemadeView };
-  /** Dismisses the warning that a topic was recreated, on all devices, so that it can be written to. Returns it. */
+  /**
+   * Dismisses the warning that a topic was recreated, on all devices, so that the user can write there again.
+   * Returns the topic.
+   */
   "topic.stay": { args: { topic: TopicRef }; result: TopicView };
+  /**
+   * Records the user's word that this device's clock is right. For a week, a disappearing message in this topic is
+   * then sent even if it has ended already by the clocks of the others.
+   */
+  "topic.trust_clock": { args: { topic: TopicRef }; result: null };
   /**
    * The messages of the last 90 days that this device has written in a private topic, and that a member has not
    * confirmed, newest first.
@@ -4475,7 +4667,7 @@ export type Requests = {
   /** Undoes a move on all devices, and returns the old topic. The new one stays joined. */
   "topic.undo_move": { args: { topic: TopicRef }; result: TopicView };
   /**
-   * The private topics, joined or left, whose other members have yet to hear of this device's removal, invite or
+   * The private topics, joined or left, whose other members have yet to receive this device's removal, invite or
    * leave.
    */
   "topic.unheard": { args: Record<string, never>; result: Array<HeardView> };
@@ -4486,20 +4678,20 @@ export type Requests = {
    * ends by itself after 6 s. Does nothing if this device does not share typing.
    */
   "typing": { args: { topic: TopicRef; is_typing: boolean }; result: null };
-  /** Sets whether this device sends and shows typing. It does until this says otherwise. */
+  /** Sets whether this device sends and shows typing indicators. They are on by default. */
   "typing.share": { args: { is_on: boolean }; result: null };
   /** Shows this author again. Returns whether they were muted. */
   "unmute": { args: { author: AuthorId }; result: boolean };
   /**
-   * Makes a code that signs in one browser within ten minutes, and opens the port or the tunnel for it.
-   * With `asks`, the browser then waits for `web.answer`.
+   * Makes a code that signs in one browser within ten minutes, and opens the port or the tunnel for it. With `asks`,
+   * a browser that uses the code must wait until the user allows it with `web.answer`.
    */
   "web.add": { args: { name: string | null; reach: WebReach; asks: boolean }; result: BrowserOffer };
   /** Allows the browser that has used a code, or ends the code. */
   "web.answer": { args: { id: number; is_allowed: boolean }; result: null };
   /** Ends every code that could still sign in a browser. Returns how many there were. */
   "web.end_codes": { args: Record<string, never>; result: number };
-  /** The signed-in browsers, and the signed-out ones that have open invites or newcomers. */
+  /** The signed-in browsers, and the signed-out ones whose invites are still open or have let somebody in. */
   "web.list": { args: Record<string, never>; result: BrowsersView };
   /** The state of a sign-in code, such as whether a browser has used it. */
   "web.offer": { args: { id: number }; result: OfferState };
@@ -4652,6 +4844,7 @@ export const METHODS: readonly string[] = [
   "topic.set_timer",
   "topic.skip",
   "topic.stay",
+  "topic.trust_clock",
   "topic.unconfirmed",
   "topic.undo_move",
   "topic.unheard",
@@ -4814,6 +5007,7 @@ export const BROWSER_METHODS: readonly string[] = [
   "topic.set_preferences",
   "topic.set_timer",
   "topic.stay",
+  "topic.trust_clock",
   "topic.unconfirmed",
   "topic.undo_move",
   "topic.unheard",
