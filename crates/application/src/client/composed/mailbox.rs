@@ -60,8 +60,8 @@ impl Client {
     /// Waits until an event of the user is in the mailbox, and decides whether the command may stop waiting for a
     /// member. The topic must have a mailbox.
     ///
-    /// `id` returns the event's id. It is called after the wait, because the node may sign a key-value write again
-    /// meanwhile, which gives it another id.
+    /// `id` returns the event's id, and is called after the wait. A key-value write can get a new id meanwhile: if a
+    /// wrong clock has dated it in the future, the node signs it again with the present time.
     pub async fn wait_for_deposit(
         &self,
         view: &TopicView,
@@ -83,13 +83,14 @@ impl Client {
         // The receipts say who has the event, and whether the mailbox has it. If they cannot be read, assume that
         // nobody has it.
         let receipts = self.receipts(&topic, id()).await.ok();
-        let people = receipts.and_then(|it| it.delivery).unwrap_or_default();
-        let is_needed = people.reach != Reach::Everybody && people.people != Some(0);
+        let delivery = receipts.and_then(|it| it.delivery).unwrap_or_default();
+        let is_only_member = delivery.people == Some(0);
+        let is_needed = delivery.reach != Reach::Everybody && !is_only_member;
         let needed = mailbox.filter(|_| is_needed);
         Deposit {
-            is_enough: people.is_in_mailbox && may_be_enough,
-            is_in_mailbox: people.is_in_mailbox,
-            failed: needed.clone().filter(|_| !people.is_in_mailbox),
+            is_enough: delivery.is_in_mailbox && may_be_enough,
+            is_in_mailbox: delivery.is_in_mailbox,
+            failed: needed.clone().filter(|_| !delivery.is_in_mailbox),
             needed,
         }
     }
@@ -188,7 +189,7 @@ pub async fn flush_shared(client: &Client, person: AuthorId, within: Duration) -
 }
 
 /// Whether the mailbox will deliver to `person`: uploading is not paused, a relay has this device's parcels, and that
-/// person is not among the members who are `missing` from the mailbox.
+/// person uses the same relays. A member who has uploaded nothing there is listed as `missing`, and may never look.
 fn is_ready_for(mailbox: &MailboxView, person: AuthorId) -> bool {
     let mut missing = mailbox.missing.iter().flatten();
     mailbox.pause.is_none() && has_ready_relay(mailbox) && missing.all(|it| it.pubkey != person)

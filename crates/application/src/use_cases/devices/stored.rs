@@ -1,8 +1,8 @@
 //! Reads and changes what a profile knows about its person's devices, without a running node.
 //!
-//! A restore, a pairing, a backup and a rescue call this. The *devices' topic* is the private topic through which the
-//! devices sync. A *full* device has its member key, so that topic is *closed*, and no longer trusted, when one is
-//! lost.
+//! A restore, a pairing, a backup and the rescue of a damaged database call this. The *devices' topic* is the private
+//! topic through which the devices sync. A *full* device holds the key that controls that topic. So when a full device
+//! is lost, the topic is *closed*: the remaining devices no longer trust it.
 //!
 //! Must never change the device record while a node runs, because the node relies on its own locks to order the
 //! updates.
@@ -49,8 +49,8 @@ pub(crate) async fn record_lost(
 ) -> Result<(), Failure> {
     let recorded = Record::update(book, |record| {
         if lost.is_empty() {
-            // No device is lost, so the one that made the backup is still in use. It goes on replacing the keys of
-            // earlier losses, and this copy must not do so too.
+            // The device that has `reported` a loss replaces the keys that the lost device held. No device is lost now,
+            // so the one that made the backup still does that work, and this copy must not repeat it.
             record.reported.clear();
         }
         for &(device, endpoint) in lost {
@@ -103,8 +103,8 @@ pub(crate) async fn change_devices_topic(
         record.switch_to(id);
         record.paired_at = Some(now);
         let topic = record.topic_mut(id);
-        // The other device kept the topic open after these removals, so the removed devices were limited ones. Without
-        // this record, they would be of unknown kind here and would stop the sync.
+        // A removed device of unknown kind counts as a lost full one, and would close the topic. The other device kept
+        // the topic open after these removals, so record that the removed devices were limited ones.
         for statement in statements(roster) {
             if let Act::RemoveDevice(device) = statement.act() {
                 topic.see(*device, DeviceKind::Limited);
