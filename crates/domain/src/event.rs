@@ -20,6 +20,7 @@ mod quote;
 mod reference;
 mod rules;
 mod searched;
+mod seen;
 mod topic_tag;
 mod verifier;
 
@@ -50,6 +51,7 @@ pub use quote::{Quote, Quoted, own_words};
 pub use reference::{EventRef, EventRefError};
 pub use rules::{AdmissionError, admit, may_lie_ahead, next_own_at};
 pub use searched::{find_in_post, indexed_text};
+pub use seen::SeenSet;
 pub(crate) use topic_tag::PROTECTED_TAG;
 pub use topic_tag::TopicTag;
 pub use verifier::Verifier;

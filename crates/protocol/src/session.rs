@@ -35,7 +35,6 @@ mod outgoing;
 mod postponed;
 mod receipts;
 mod reports;
-mod seen;
 mod stalled;
 mod storing;
 mod syncing;
@@ -50,6 +49,7 @@ use std::{
 use kukuri_domain::{
     AuthorId, EventId, Now, PeerId, SignedEvent, TopicKeys, UnixMs,
     circle::Circle,
+    event::SeenSet,
     limits::{
         AUTHOR_EVENTS_BURST, AUTHOR_EVENTS_PER_SECOND, DELAYED_EVENTS_MAX, PEER_EVENTS_BURST,
         PEER_EVENTS_PER_SECOND, SEEN_EVENTS_MAX,
@@ -73,7 +73,6 @@ use incoming::{Turn, Unverified, Verification};
 use neighbour::Neighbour;
 use postponed::Postponed;
 use receipts::Receipts;
-use seen::SeenSet;
 use stalled::{Refusal, Storing};
 use storing::{PendingCommit, Taken};
 use syncing::Syncing;
@@ -146,7 +145,7 @@ pub struct Session {
     neighbours: BTreeMap<PeerId, Neighbour>,
     clocks: Clocks,
 
-    /// Committed events.
+    /// Committed events. It must never hold another id: a forged event with a good id would keep out the true one.
     seen: SeenSet,
     /// Events on the way to their commit.
     in_flight: InFlight,

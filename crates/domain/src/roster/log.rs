@@ -13,14 +13,11 @@ mod departures;
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use super::{
-    Act, InviteKey, SignerKey, State, Statement, device_of,
-    graph::Graph,
-    quotas::Quotas,
-    rules::Rules,
-    waiting::{Remembered, Waiting},
+    Act, InviteKey, SignerKey, State, Statement, device_of, graph::Graph, quotas::Quotas,
+    rules::Rules, waiting::Waiting,
 };
 use crate::{
-    event::{DeviceId, EventId},
+    event::{DeviceId, EventId, SeenSet},
     limits::{REFUSED_STATEMENTS_MAX, STATEMENT_PARENTS_MAX, WAITING_STATEMENTS_MAX},
 };
 
@@ -49,7 +46,7 @@ pub struct Log {
     /// The keys of all `Invite`s.
     invites: HashSet<InviteKey>,
     waiting: Waiting,
-    refused: Remembered,
+    refused: SeenSet,
     quotas: Quotas,
     /// What was beyond a quota since [`Log::bring_in`] looked at it.
     beyond: Vec<Statement>,
@@ -88,7 +85,7 @@ impl Log {
             parts: HashMap::new(),
             invites: HashSet::new(),
             waiting: Waiting::default(),
-            refused: Remembered::new(REFUSED_STATEMENTS_MAX),
+            refused: SeenSet::new(REFUSED_STATEMENTS_MAX),
             quotas: Quotas::new(found.by()),
             beyond: Vec::new(),
         };
@@ -115,7 +112,7 @@ impl Log {
             return Added::Known;
         }
         let entered = self.add_all([statement]);
-        if self.refused.contains(id) {
+        if self.refused.contains(&id) {
             Added::Refused
         } else if !entered.is_empty() {
             Added::Entered(entered)
@@ -135,7 +132,7 @@ impl Log {
         for statement in statements {
             let id = statement.id();
             let is_known = self.contains(id) || self.waits(id);
-            if !is_known && !self.refused.contains(id) {
+            if !is_known && !self.refused.contains(&id) {
                 entered.extend(self.take(statement));
             }
         }
@@ -269,7 +266,7 @@ impl Log {
                 }
                 Verdict::Refused => {
                     self.waiting.take(id);
-                    self.refused.push(id);
+                    self.refused.insert(id);
                 }
                 Verdict::Enters(parents) => {
                     let bringer = self.waiting.bringer(id);
@@ -289,7 +286,7 @@ impl Log {
     }
 
     fn judge(&self, statement: &Statement, is_vouched: bool) -> Verdict {
-        let is_refused = |id: &EventId| self.refused.contains(*id);
+        let is_refused = |id: &EventId| self.refused.contains(id);
         if statement.parents().iter().any(is_refused) {
             return Verdict::Refused;
         }

@@ -10,9 +10,9 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-use super::{Act, InviteKey, MemberKey, SignerKey, Statement, device_of, waiting::Remembered};
+use super::{Act, InviteKey, MemberKey, SignerKey, Statement, device_of};
 use crate::{
-    event::DeviceId,
+    event::{DeviceId, SeenSet},
     limits::{
         ADMIN_STATEMENTS_MAX, ASIDE_STATEMENTS_MAX, DEVICE_STATEMENTS_MAX, INVITE_JOINS_MAX,
         MEMBER_DEVICES_MAX, MEMBER_STATEMENTS_MAX,
@@ -43,7 +43,7 @@ pub(super) struct Quotas {
     admins: HashSet<MemberKey>,
     admins_devices: HashSet<DeviceId>,
     devices: HashMap<MemberKey, Vec<DeviceId>>,
-    aside: Remembered,
+    aside: SeenSet,
     exceeding: BTreeSet<SignerKey>,
 }
 
@@ -56,7 +56,7 @@ impl Quotas {
             admins: HashSet::new(),
             admins_devices: HashSet::new(),
             devices: HashMap::new(),
-            aside: Remembered::new(ASIDE_STATEMENTS_MAX),
+            aside: SeenSet::new(ASIDE_STATEMENTS_MAX),
             exceeding: BTreeSet::new(),
         }
     }
@@ -98,7 +98,7 @@ impl Quotas {
     }
 
     pub(super) fn set_aside(&mut self, statement: &Statement) {
-        self.aside.push(statement.id());
+        self.aside.insert(statement.id());
         let is_signers = |pool: &Pool| !matches!(pool, Pool::Joins(_));
         let mut pools = self.pools(statement).filter(is_signers);
         if pools.any(|pool| self.count(pool) >= self.most(pool)) {
@@ -113,7 +113,7 @@ impl Quotas {
     }
 
     /// What is beyond a quota.
-    pub(super) fn aside(&self) -> &Remembered {
+    pub(super) fn aside(&self) -> &SeenSet {
         &self.aside
     }
 

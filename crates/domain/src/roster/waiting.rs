@@ -1,9 +1,9 @@
-//! Statements that are not in the log: those that wait, and the ids of others.
+//! Statements that are not in the log, because they wait for others.
 //!
-//! Owns the bounds of both. Must never grow with what a peer sends: the oldest go first, and can be
+//! Owns their bound. Must never grow with what a peer sends: the oldest go first, and can be
 //! fetched again.
 
-use std::collections::{BTreeMap, HashMap, HashSet, VecDeque};
+use std::collections::{BTreeMap, HashMap};
 
 use super::{Act, InviteKey, SignerKey, Statement};
 use crate::event::EventId;
@@ -130,47 +130,5 @@ impl Waiting {
         owners.extend(is_owners.then_some(arrived));
         owners.retain(|owners| self.statements.contains_key(owners));
         owners
-    }
-}
-
-/// Ids of statements that did not enter. The oldest are forgotten first.
-#[derive(Debug, Clone)]
-pub(super) struct Remembered {
-    ids: HashSet<EventId>,
-    by_arrival: VecDeque<EventId>,
-    most: usize,
-}
-
-impl Remembered {
-    pub(super) fn new(most: usize) -> Self {
-        Self {
-            ids: HashSet::new(),
-            by_arrival: VecDeque::new(),
-            most,
-        }
-    }
-
-    pub(super) fn contains(&self, id: EventId) -> bool {
-        self.ids.contains(&id)
-    }
-
-    pub(super) fn iter(&self) -> impl Iterator<Item = EventId> {
-        self.ids.iter().copied()
-    }
-
-    pub(super) fn push(&mut self, id: EventId) {
-        if self.ids.insert(id) {
-            self.by_arrival.push_back(id);
-        }
-        if self.by_arrival.len() > self.most
-            && let Some(oldest) = self.by_arrival.pop_front()
-        {
-            self.ids.remove(&oldest);
-        }
-    }
-
-    pub(super) fn clear(&mut self) {
-        self.ids.clear();
-        self.by_arrival.clear();
     }
 }

@@ -4,11 +4,10 @@
 
 use std::sync::Arc;
 
-use kukuri_domain::{Now, VerifiedEvent, circle::Circle, limits::SEEN_EVENTS_MAX};
+use kukuri_domain::{Now, VerifiedEvent, circle::Circle, event::SeenSet, limits::SEEN_EVENTS_MAX};
 
 use super::{
     Arrival, CommitToken, Session,
-    seen::SeenSet,
     storing::{PendingCommit, Taken},
 };
 

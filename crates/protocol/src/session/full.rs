@@ -5,10 +5,10 @@
 
 use std::collections::BTreeMap;
 
-use kukuri_domain::{Now, PeerId, VerifiedEvent, limits::SEEN_EVENTS_MAX};
+use kukuri_domain::{Now, PeerId, VerifiedEvent, event::SeenSet, limits::SEEN_EVENTS_MAX};
 use kukuri_ports::{SyncRequest, sync_set::skips_current};
 
-use super::{Session, seen::SeenSet};
+use super::Session;
 
 /// Least time between two reconciliations of a full topic with one peer, in milliseconds.
 const RUN_EVERY_MS: u64 = 10 * 60_000;

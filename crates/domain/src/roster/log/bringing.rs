@@ -44,7 +44,7 @@ impl Log {
     pub(super) fn wants_what_is_aside(&self) -> bool {
         let aside = self.quotas.aside();
         let bringers = self.bringers(&BTreeMap::new());
-        bringers.keys().any(|id| aside.contains(*id))
+        bringers.keys().any(|id| aside.contains(id))
     }
 
     fn may_be_awaited(&self, beyond: &[Statement]) -> bool {

@@ -1,21 +1,20 @@
-//! A bounded memory of event ids.
-//!
-//! Owns which ids are remembered and forgets the oldest when it is full. Must never hold an id
-//! that was not committed: a forged event with a good id would keep out the true one.
+//! A set of event ids that forgets the oldest when it is full, so that no peer can make it grow.
 
 use std::collections::{HashSet, VecDeque};
 
-use kukuri_domain::EventId;
+use super::EventId;
 
 /// The latest ids, up to a number.
-pub(super) struct SeenSet {
+#[derive(Debug, Clone)]
+pub struct SeenSet {
     ids: HashSet<EventId>,
     order: VecDeque<EventId>,
     ids_max: usize,
 }
 
 impl SeenSet {
-    pub(super) fn new(ids_max: usize) -> Self {
+    /// An empty set with room for `ids_max` ids.
+    pub fn new(ids_max: usize) -> Self {
         Self {
             ids: HashSet::new(),
             order: VecDeque::new(),
@@ -23,12 +22,13 @@ impl SeenSet {
         }
     }
 
-    pub(super) fn contains(&self, id: &EventId) -> bool {
+    /// Whether the id is remembered.
+    pub fn contains(&self, id: &EventId) -> bool {
         self.ids.contains(id)
     }
 
     /// Remembers an id, and forgets the oldest one if that is one too many.
-    pub(super) fn insert(&mut self, id: EventId) {
+    pub fn insert(&mut self, id: EventId) {
         if !self.ids.insert(id) {
             return;
         }
@@ -40,11 +40,22 @@ impl SeenSet {
         }
     }
 
-    /// An event is in the store no more.
-    pub(super) fn remove(&mut self, id: &EventId) {
+    /// Forgets an id.
+    pub fn remove(&mut self, id: &EventId) {
         if self.ids.remove(id) {
             self.order.retain(|known| known != id);
         }
+    }
+
+    /// All remembered ids, in no order.
+    pub fn iter(&self) -> impl Iterator<Item = EventId> {
+        self.ids.iter().copied()
+    }
+
+    /// Forgets all ids.
+    pub fn clear(&mut self) {
+        self.ids.clear();
+        self.order.clear();
     }
 }
 
