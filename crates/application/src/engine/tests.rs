@@ -412,7 +412,8 @@ async fn nothing_is_told_before_it_is_stored() {
         .expect("signs")
         .verify()
         .expect("genuine");
-    let payload = GossipFrame::announcing(&verified);
+    let payload =
+        GossipFrame::announcing(verified.to_wire(), kukuri_domain::topic::Visibility::Public);
     hub.inject(at_a.keys().swarm, peer(1), peer(2), payload.into());
     // Both are under way and stay so for as long as the disk is busy.
     let until = Instant::now() + Duration::from_secs(60);

@@ -5,10 +5,11 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{FrameError, SetSummary, WireEvent, decode_body, encode_body};
+use super::{FrameError, SEALABLE_BYTES_MAX, SetSummary, WireEvent, decode_body, encode_body};
 use crate::{
-    event::{EventId, VerifiedEvent},
+    event::EventId,
     limits::{GOSSIP_MESSAGE_BYTES_MAX, GOSSIP_PAYLOAD_BYTES_MAX, IDS_PER_FRAME_MAX},
+    topic::Visibility,
 };
 
 /// First bytes of every gossip frame.
@@ -31,12 +32,18 @@ pub enum GossipFrame {
 
 impl GossipFrame {
     /// The frame that announces `event`: the event itself where it fits, its id otherwise.
-    pub fn announcing(event: &VerifiedEvent) -> Vec<u8> {
-        let bytes = Self::Event(event.to_wire()).encode();
-        if bytes.len() <= GOSSIP_PAYLOAD_BYTES_MAX {
+    pub fn announcing(event: WireEvent, visibility: Visibility) -> Vec<u8> {
+        let longest = match visibility {
+            Visibility::Public => GOSSIP_PAYLOAD_BYTES_MAX,
+            // It will be sealed.
+            Visibility::Private => SEALABLE_BYTES_MAX,
+        };
+        let id = event.id;
+        let bytes = Self::Event(event).encode();
+        if bytes.len() <= longest {
             bytes
         } else {
-            Self::Have(vec![event.id()]).encode()
+            Self::Have(vec![id]).encode()
         }
     }
 

@@ -7,6 +7,7 @@ use kukuri_domain::{
         IDS_PER_FRAME_MAX, IDS_PER_REQUEST_MAX, MDNS_TAGS_MAX, MEET_FRAME_BYTES_MAX, MEET_TAGS_MAX,
         NEWEST_MAX, RECONCILE_BYTES_MAX, SYNC_FRAME_BYTES_MAX,
     },
+    topic::Visibility,
     wire::{
         AGENT_BYTES_MAX, FrameError, GOSSIP_VERSION, GossipFrame, Hello, MEET_VERSION, MeetFrame,
         SYNC_VERSION, SyncFrame, WireEvent, decode_mdns_tags, encode_mdns_tags, last_cut,
@@ -59,7 +60,7 @@ fn content_max(tags: &[Vec<String>]) -> usize {
 #[test]
 fn gossip_claims_an_id_only_behind_our_header() {
     let event = signed("hello".to_owned());
-    let frame = GossipFrame::announcing(&event);
+    let frame = GossipFrame::announcing(event.to_wire(), Visibility::Public);
     assert_eq!(GossipFrame::claimed_id(&frame), Some(event.id()));
     // The magic, the version and the variant.
     for position in 0..4 {
@@ -188,7 +189,7 @@ fn a_small_event_is_announced_whole_and_a_large_one_by_its_id() {
         - 1_000;
     let largest = GOSSIP_PAYLOAD_BYTES_MAX - overhead;
     let small = signed("x".repeat(largest));
-    let bytes = GossipFrame::announcing(&small);
+    let bytes = GossipFrame::announcing(small.to_wire(), Visibility::Public);
     assert_eq!(bytes.len(), GOSSIP_PAYLOAD_BYTES_MAX);
     assert_eq!(
         GossipFrame::decode(&bytes),
@@ -196,7 +197,7 @@ fn a_small_event_is_announced_whole_and_a_large_one_by_its_id() {
     );
 
     let large = signed("x".repeat(largest + 1));
-    let bytes = GossipFrame::announcing(&large);
+    let bytes = GossipFrame::announcing(large.to_wire(), Visibility::Public);
     assert_eq!(
         GossipFrame::decode(&bytes),
         Ok(GossipFrame::Have(vec![large.id()]))

@@ -9,9 +9,7 @@ use bytes::Bytes;
 use kukuri_domain::{
     EventId, Now, PeerId, SignedEvent, VerifiedEvent,
     event::{AdmissionError, admit, may_lie_ahead},
-    limits::GOSSIP_PAYLOAD_BYTES_MAX,
-    topic::Visibility,
-    wire::{GossipFrame, SEALABLE_BYTES_MAX},
+    wire::GossipFrame,
 };
 use kukuri_ports::{Origin, PostState};
 
@@ -177,18 +175,7 @@ impl Session {
         }
     }
 
-    /// The frame that announces a stored event: the event itself where it fits, its id otherwise.
     fn announcing(&self, event: &SignedEvent) -> Bytes {
-        let longest = match self.topic.visibility {
-            Visibility::Public => GOSSIP_PAYLOAD_BYTES_MAX,
-            // It will be sealed.
-            Visibility::Private => SEALABLE_BYTES_MAX,
-        };
-        let bytes = GossipFrame::Event(event.to_wire()).encode();
-        if bytes.len() <= longest {
-            bytes.into()
-        } else {
-            GossipFrame::Have(vec![event.id()]).encode().into()
-        }
+        GossipFrame::announcing(event.to_wire(), self.topic.visibility).into()
     }
 }

@@ -187,21 +187,19 @@ impl Session {
         }
     }
 
-    /// Ends a run that compares what is not kept here any more, or would fetch what is not taken.
-    fn end_if_stale(&mut self, peer: PeerId, now: Now) -> bool {
-        let is_stale = self.syncing.runs.get(&peer).is_some_and(|run| run.is_stale);
-        if is_stale {
+    /// The run with a member, if it may go on. A run is ended instead if it compares what is not kept here any more, or
+    /// would fetch what is not taken.
+    fn run_unless_stale(&mut self, peer: PeerId, now: Now) -> Option<&mut Run> {
+        if self.syncing.runs.get(&peer)?.is_stale {
             self.run_ended(peer, now);
+            return None;
         }
-        is_stale
+        self.syncing.runs.get_mut(&peer)
     }
 
     /// Our own summary for a run.
     pub(super) fn summarised_for_run(&mut self, peer: PeerId, ours: Option<SetSummary>, now: Now) {
-        if self.end_if_stale(peer, now) {
-            return;
-        }
-        let Some(run) = self.syncing.runs.get_mut(&peer) else {
+        let Some(run) = self.run_unless_stale(peer, now) else {
             return;
         };
         let Some(ours) = ours else {
@@ -226,17 +224,13 @@ impl Session {
 
     /// A member's summary for a run.
     pub(super) fn summary_answered(&mut self, peer: PeerId, theirs: Option<SetSummary>, now: Now) {
-        if self.end_if_stale(peer, now) {
-            return;
-        }
-        let Some(run) = self.syncing.runs.get_mut(&peer) else {
+        let Some(run) = self.run_unless_stale(peer, now) else {
             return;
         };
         let (Stage::Theirs(ours), Some(theirs)) = (run.stage, theirs) else {
             return self.run_failed(peer, now);
         };
         if theirs.cut != ours.cut || theirs.since < ours.since {
-            self.counters.malformed += 1;
             return self.distrust(peer, now);
         }
         if theirs.since == ours.since {
@@ -245,7 +239,6 @@ impl Session {
         // They keep less. Asked once more from there on, they learn as well that we agree.
         run.moves += 1;
         if run.moves > HORIZON_MOVES_MAX {
-            self.counters.malformed += 1;
             return self.distrust(peer, now);
         }
         run.stage = Stage::OursSince;
@@ -287,18 +280,12 @@ impl Session {
 
     /// The store has looked at a member's message, or made our first one.
     pub(super) fn reconciled(&mut self, peer: PeerId, outcome: Reconciled, now: Now) {
-        if self.end_if_stale(peer, now) {
-            return;
-        }
-        let Some(run) = self.syncing.runs.get_mut(&peer) else {
+        let Some(run) = self.run_unless_stale(peer, now) else {
             return;
         };
         let Step { next, have, need } = match outcome {
             Reconciled::Step(step) => step,
-            Reconciled::Malformed => {
-                self.counters.malformed += 1;
-                return self.distrust(peer, now);
-            }
+            Reconciled::Malformed => return self.distrust(peer, now),
             Reconciled::NoAnswer => return self.run_failed(peer, now),
         };
         run.idle_rounds = if have.is_empty() && need.is_empty() {
@@ -311,7 +298,6 @@ impl Session {
         run.has_more |= have.len() > room;
         run.have.extend(have.into_iter().take(room));
         if run.idle_rounds > IDLE_ROUNDS_MAX {
-            self.counters.malformed += 1;
             return self.distrust(peer, now);
         }
         let lacking = self.unwanted(peer, need);
@@ -328,10 +314,7 @@ impl Session {
 
     /// The next message of a member's side.
     pub(super) fn reconcile_answered(&mut self, peer: PeerId, message: Option<Vec<u8>>, now: Now) {
-        if self.end_if_stale(peer, now) {
-            return;
-        }
-        let Some(run) = self.syncing.runs.get_mut(&peer) else {
+        let Some(run) = self.run_unless_stale(peer, now) else {
             return;
         };
         let Some(message) = message else {
@@ -358,7 +341,6 @@ impl Session {
         run.got += got;
         run.unkept += unkept;
         if run.unkept > UNKEPT_MAX && run.unkept > run.got {
-            self.counters.malformed += 1;
             return self.distrust(peer, now);
         }
         self.go_on(peer, now);
@@ -458,8 +440,9 @@ impl Session {
         self.start_runs(now);
     }
 
-    /// Leaves a member alone that broke the rules.
+    /// Counts that a member broke the rules, and leaves it alone.
     fn distrust(&mut self, peer: PeerId, now: Now) {
+        self.counters.malformed += 1;
         self.syncing.runs.remove(&peer);
         self.differs(peer);
         self.drop_wanted(peer);
