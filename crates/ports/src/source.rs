@@ -70,6 +70,19 @@ pub struct Candidate {
     pub is_member: bool,
 }
 
+impl Candidate {
+    /// A candidate that does not come from a tracker record.
+    pub fn new(peer: PeerId, addresses: Vec<PeerAddress>, is_member: bool) -> Self {
+        Self {
+            peer,
+            addresses,
+            listed: Vec::new(),
+            minute: None,
+            is_member,
+        }
+    }
+}
+
 /// Candidates as they are found. Dropping it cancels the search. The stream of a source that
 /// watches (mDNS) never ends by itself.
 pub type CandidateStream = BoxStream<'static, Result<Candidate, SourceError>>;
@@ -146,8 +159,10 @@ pub trait PeerSource: Send + Sync {
     /// Which path.
     fn kind(&self) -> SourceKind;
 
-    /// Whether the stream of [`PeerSource::find`] goes on for ever (mDNS).
-    fn watches(&self) -> bool;
+    /// Whether the stream of [`PeerSource::find`] goes on for ever (mDNS). Most end by themselves.
+    fn watches(&self) -> bool {
+        false
+    }
 
     /// Whether requests may wait for their turn in this source. It then applies `timeout_ms` itself,
     /// from the start of each attempt.
@@ -168,11 +183,13 @@ pub trait PeerSource: Send + Sync {
     /// that is an error ends the attempt.
     fn find(&self, query: Query) -> CandidateStream;
 
-    /// Makes this node findable for others in the topic.
+    /// Makes this node findable for others in the topic. Most sources have nothing to do for that.
     ///
     /// # Errors
     /// [`SourceError`].
-    async fn announce(&self, announcement: Announcement) -> Result<Announced, SourceError>;
+    async fn announce(&self, _announcement: Announcement) -> Result<Announced, SourceError> {
+        Ok(Announced::NotNeeded)
+    }
 
     /// Shows this node under keys that belong to no joined topic, until the future is dropped. Only a
     /// source that watches does so; the others need [`PeerSource::announce`], and return at once.

@@ -9,9 +9,7 @@ use async_trait::async_trait;
 use futures_util::{FutureExt as _, StreamExt as _, stream};
 use kukuri_domain::peer::{PeerSpec, SourceKind};
 
-use crate::ports::{
-    Announced, Announcement, Candidate, CandidateStream, PeerSource, Query, SourceError, TopicBook,
-};
+use crate::ports::{Candidate, CandidateStream, PeerSource, Query, SourceError, TopicBook};
 
 /// The most remembered peers that one search returns.
 const KNOWN_PEERS_MAX: u32 = 16;
@@ -34,10 +32,6 @@ impl PeerSource for KnownPeersSource {
         SourceKind::Known
     }
 
-    fn watches(&self) -> bool {
-        false
-    }
-
     fn find(&self, query: Query) -> CandidateStream {
         let book = self.book.clone();
         let load = async move {
@@ -58,10 +52,6 @@ impl PeerSource for KnownPeersSource {
             }
         };
         load.map(stream::iter).flatten_stream().boxed()
-    }
-
-    async fn announce(&self, _: Announcement) -> Result<Announced, SourceError> {
-        Ok(Announced::NotNeeded)
     }
 }
 
@@ -95,10 +85,6 @@ impl PeerSource for ConfiguredPeersSource {
         self.kind
     }
 
-    fn watches(&self) -> bool {
-        false
-    }
-
     fn find(&self, _: Query) -> CandidateStream {
         let peers = self.peers.clone();
         stream::iter(
@@ -108,19 +94,9 @@ impl PeerSource for ConfiguredPeersSource {
         )
         .boxed()
     }
-
-    async fn announce(&self, _: Announcement) -> Result<Announced, SourceError> {
-        Ok(Announced::NotNeeded)
-    }
 }
 
 /// A candidate that may not be in the topic. The network asks it before it dials.
 fn unproven(peer: kukuri_domain::PeerId, addresses: Vec<kukuri_domain::PeerAddress>) -> Candidate {
-    Candidate {
-        peer,
-        addresses,
-        listed: Vec::new(),
-        minute: None,
-        is_member: false,
-    }
+    Candidate::new(peer, addresses, false)
 }

@@ -151,10 +151,6 @@ impl PeerSource for DhtSource {
         SourceKind::Dht
     }
 
-    fn watches(&self) -> bool {
-        false
-    }
-
     fn queues(&self) -> bool {
         true
     }
@@ -297,13 +293,7 @@ fn publish_error(error: PublishError) -> SourceError {
 /// A member that the directory lists. Only members can write there, and everybody who knows the
 /// name of a public topic.
 fn listed(peer: PeerId) -> Candidate {
-    Candidate {
-        peer,
-        addresses: Vec::new(),
-        listed: Vec::new(),
-        minute: None,
-        is_member: true,
-    }
+    Candidate::new(peer, Vec::new(), true)
 }
 
 fn candidate(record: SlotRecord) -> Candidate {

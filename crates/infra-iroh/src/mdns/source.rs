@@ -16,8 +16,8 @@ use kukuri_domain::{
     roster::Call,
 };
 use kukuri_ports::{
-    Announced, Announcement, CallStream, Candidate, CandidateStream, Clock, DiscoveryView,
-    PeerSource, Query, Reason, SourceError,
+    CallStream, Candidate, CandidateStream, Clock, DiscoveryView, PeerSource, Query, Reason,
+    SourceError,
 };
 use tokio::sync::watch;
 
@@ -70,10 +70,6 @@ impl PeerSource for MdnsSource {
                 stream::iter([Err(error)]).boxed()
             }
         }
-    }
-
-    async fn announce(&self, _announcement: Announcement) -> Result<Announced, SourceError> {
-        Ok(Announced::NotNeeded)
     }
 
     async fn advertise(&self, keys: Arc<TopicKeys>) {
@@ -185,13 +181,7 @@ fn candidate(topic: &TopicKeys, now: UnixMs, id: PeerId, peer: &LanPeer) -> Opti
     let is_member = shows(topic, now, id, peer);
     // A full list may have left this topic out: then meeting decides.
     let may_be_member = peer.tags.len() >= MDNS_TAGS_MAX;
-    (is_member || may_be_member).then(|| Candidate {
-        peer: id,
-        addresses: peer.addresses(),
-        listed: Vec::new(),
-        minute: None,
-        is_member,
-    })
+    (is_member || may_be_member).then(|| Candidate::new(id, peer.addresses(), is_member))
 }
 
 fn strangers(table: &LanTable, topic: &TopicKeys, now: UnixMs) -> usize {

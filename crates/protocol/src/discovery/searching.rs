@@ -112,13 +112,7 @@ impl Discovery {
         if self.neighbours.contains_key(&peer) {
             return;
         }
-        let member = Candidate {
-            peer,
-            addresses: Vec::new(),
-            listed: Vec::new(),
-            minute: None,
-            is_member: true,
-        };
+        let member = Candidate::new(peer, Vec::new(), true);
         self.peers.insert(SourceKind::Known, &member, now.mono_ms);
         self.peers.want(peer);
         self.dial_what_is_due(now, out);

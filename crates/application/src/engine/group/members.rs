@@ -11,9 +11,7 @@ use kukuri_domain::{PeerId, peer::SourceKind};
 use rand::seq::IteratorRandom as _;
 use tokio::sync::watch;
 
-use crate::ports::{
-    Announced, Announcement, Candidate, CandidateStream, PeerSource, Query, SourceError,
-};
+use crate::ports::{Candidate, CandidateStream, PeerSource, Query};
 
 /// The most devices that one search returns.
 const TRIED_MAX: usize = 16;
@@ -31,29 +29,13 @@ impl PeerSource for MembersSource {
         SourceKind::Known
     }
 
-    fn watches(&self) -> bool {
-        false
-    }
-
     /// Picks devices at random, without addresses. The network remembers their addresses, or looks them up.
     fn find(&self, _: Query) -> CandidateStream {
         let places = self.places.borrow().clone();
         let others = places.iter().copied().filter(|peer| *peer != self.local);
         let tried = others.choose_multiple(&mut rand::rng(), TRIED_MAX);
-        let candidate = |peer| {
-            Ok(Candidate {
-                peer,
-                addresses: Vec::new(),
-                listed: Vec::new(),
-                minute: None,
-                // The device may not have joined this epoch yet. With `false`, the network asks it before it dials.
-                is_member: false,
-            })
-        };
+        // The device may not have joined this epoch yet. With `false`, the network asks it before it dials.
+        let candidate = |peer| Ok(Candidate::new(peer, Vec::new(), false));
         stream::iter(tried.into_iter().map(candidate)).boxed()
-    }
-
-    async fn announce(&self, _: Announcement) -> Result<Announced, SourceError> {
-        Ok(Announced::NotNeeded)
     }
 }
