@@ -4,14 +4,14 @@
 //! never let a migration begin without a whole copy, and never remove a copy that is younger
 //! than it is kept for.
 
-use std::{fs, io, path::Path};
+use std::{fs, path::Path};
 
 use kukuri_domain::UnixMs;
 use kukuri_ports::StoreError;
 use rusqlite::Connection;
 
 use crate::{
-    connection::{self, beside},
+    connection::{self, beside, remove_if_there},
     error::{file_error, sqlite_error},
     migrations,
 };
@@ -26,13 +26,13 @@ const DAY_MS: u128 = 24 * 60 * 60 * 1_000;
 pub(crate) fn make(conn: &Connection, path: &Path, schema: i64) -> Result<(), StoreError> {
     let whole = name(path, schema);
     let part = beside(&whole, ".part");
-    remove(&part).map_err(file_error)?;
+    remove_if_there(&part).map_err(file_error)?;
     // SQLite takes an empty file, and would give one that it makes itself another mode.
     connection::prepare_file(&part).map_err(file_error)?;
     let copied = copy(conn, &part);
     let named = copied.and_then(|()| fs::rename(&part, &whole).map_err(file_error));
     if named.is_err()
-        && let Err(error) = remove(&part)
+        && let Err(error) = remove_if_there(&part)
     {
         tracing::warn!(%error, "half a copy of the database stays behind");
     }
@@ -59,7 +59,7 @@ pub(crate) fn forget_old(path: &Path, now: UnixMs) {
     for schema in 1..migrations::known() {
         let copy = name(path, schema);
         if is_old(&copy, now)
-            && let Err(error) = remove(&copy)
+            && let Err(error) = remove_if_there(&copy)
         {
             tracing::warn!(%error, copy = %copy.display(), "an old copy was not removed");
         }
@@ -77,11 +77,4 @@ fn is_old(copy: &Path, now: UnixMs) -> bool {
 
 fn name(path: &Path, schema: i64) -> std::path::PathBuf {
     beside(path, &format!(".schema-{schema}.bak"))
-}
-
-fn remove(path: &Path) -> io::Result<()> {
-    match fs::remove_file(path) {
-        Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error),
-        _ => Ok(()),
-    }
 }

@@ -16,7 +16,7 @@ use crate::{
     database::Database,
     entities::{self, dht_node, known_peer, topic},
     groups, names, records,
-    writer::{Write, Written},
+    writer::Write,
 };
 
 #[async_trait::async_trait]
@@ -38,10 +38,7 @@ impl TopicBook for Database {
     async fn leave(&self, topic: TopicId) -> Result<bool, StoreError> {
         let left = self.write(Write::Leave(topic)).await;
         self.sets.forget(topic);
-        match left? {
-            Written::Changed(was_joined) => Ok(was_joined),
-            _ => unreachable!("leaving is answered by whether it was joined"),
-        }
+        Ok(left?.has_changed())
     }
 
     async fn list_joined(&self) -> Result<Vec<JoinedTopic>, StoreError> {

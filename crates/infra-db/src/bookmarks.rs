@@ -2,15 +2,15 @@
 //!
 //! Owns their queries, and the condition by which a kept post stays where older ones go.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::HashMap;
 
 use kukuri_domain::{AuthorId, EventId, TopicId, TopicName, UnixMs};
-use kukuri_ports::{BookmarkRecord, StoredBookmark, StoredPost};
+use kukuri_ports::{BookmarkRecord, StoredBookmark};
 use rusqlite::{Connection, Row, params};
 
 use crate::{
     convert::{hex_id, ids_column, number, to_column},
-    posts::View,
+    posts::load_across_topics,
     sql::{self, damaged},
 };
 
@@ -69,16 +69,8 @@ pub(crate) fn page(
 ) -> rusqlite::Result<Vec<StoredBookmark>> {
     let before = before.map_or(i64::MAX, |before| to_column(before.0));
     let records = sql::rows(conn, KEPT, params![before, limit], read_record)?;
-    let mut ids: HashMap<TopicId, BTreeSet<EventId>> = HashMap::new();
-    for record in &records {
-        ids.entry(record.topic).or_default().insert(record.post);
-    }
-    let mut posts: HashMap<(TopicId, EventId), StoredPost> = HashMap::new();
-    for (topic, ids) in ids {
-        let view = View::new(topic, reader, now);
-        let held = view.of_ids(conn, &ids)?.into_iter();
-        posts.extend(held.map(|post| ((topic, post.event.id()), post)));
-    }
+    let wanted = records.iter().map(|record| (record.topic, record.post));
+    let mut posts = load_across_topics(conn, wanted, reader, now)?;
     let with_post = |record: BookmarkRecord| StoredBookmark {
         post: posts.remove(&(record.topic, record.post)),
         record,

@@ -247,6 +247,14 @@ fn to_uri(path: &Path, parameter: &str) -> String {
     format!("{uri}?{parameter}")
 }
 
+/// Removes a file. It is no error if there is none.
+pub(crate) fn remove_if_there(path: &Path) -> io::Result<()> {
+    match fs::remove_file(path) {
+        Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error),
+        _ => Ok(()),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use rusqlite::StatementStatus;

@@ -16,7 +16,7 @@ use crate::{
     records,
     sealing::{SEALED_BYTES, Sealer},
     sql,
-    writer::{Write, Written},
+    writer::Write,
 };
 
 const GROUPS: &str = "SELECT group_id FROM private_topics ORDER BY group_id";
@@ -95,10 +95,7 @@ impl Database {
         if brings_name {
             self.save_names().await;
         }
-        match written? {
-            Written::Changed(has_moved) => Ok(has_moved),
-            _ => unreachable!("a change is answered by whether events moved"),
-        }
+        Ok(written?.has_changed())
     }
 
     fn seal(&self, group: GroupId, secret: &GroupSecret) -> Result<SealedSecret, StoreError> {

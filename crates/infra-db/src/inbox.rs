@@ -3,10 +3,7 @@
 //! Owns the queries from the reader's posts to what refers to them, so that nothing has to be recorded for
 //! each event. Must never show what a page of the topic would leave out.
 
-use std::{
-    cmp::Reverse,
-    collections::{BTreeSet, HashMap},
-};
+use std::{cmp::Reverse, collections::BTreeSet};
 
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, TopicId, UnixMs,
@@ -17,7 +14,7 @@ use rusqlite::{Connection, Row, params};
 
 use crate::{
     convert::{Mark, event_id, event_order, ids_column, mark_of, number, to_column},
-    posts::{View, names_of},
+    posts::{load_across_topics, names_of},
     sql,
 };
 
@@ -218,7 +215,8 @@ pub(crate) fn inbox(
     // A quote may be an answer, too.
     found.dedup_by_key(|found| (found.topic, found.post));
     found.truncate(limit as usize);
-    let mut posts = loaded(conn, &found, reader, now)?;
+    let wanted = found.iter().map(|found| (found.topic, found.post));
+    let mut posts = load_across_topics(conn, wanted, reader, now)?;
     let own = own_parents(conn, posts.values(), reader)?;
     let mut items = Vec::new();
     for Found {
@@ -257,27 +255,6 @@ pub(crate) fn inbox(
         item.name = names.get(&item.by).cloned();
     }
     Ok(items)
-}
-
-type Posts = HashMap<(TopicId, EventId), StoredPost>;
-
-fn loaded(
-    conn: &Connection,
-    found: &[Found],
-    reader: AuthorId,
-    now: i64,
-) -> rusqlite::Result<Posts> {
-    let mut ids: HashMap<TopicId, BTreeSet<EventId>> = HashMap::new();
-    for found in found {
-        ids.entry(found.topic).or_default().insert(found.post);
-    }
-    let mut posts = Posts::new();
-    for (topic, ids) in ids {
-        let view = View::new(topic, reader, now);
-        let of_topic = view.of_ids(conn, &ids)?.into_iter();
-        posts.extend(of_topic.map(|post| ((topic, post.event.id()), post)));
-    }
-    Ok(posts)
 }
 
 fn parent(post: &StoredPost) -> Option<EventId> {

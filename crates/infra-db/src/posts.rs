@@ -257,6 +257,25 @@ pub(crate) struct View {
     pub(crate) shows_muted: bool,
 }
 
+/// Loads posts of several topics by their ids, as `reader` sees them.
+pub(crate) fn load_across_topics(
+    conn: &Connection,
+    wanted: impl Iterator<Item = (TopicId, EventId)>,
+    reader: AuthorId,
+    now: i64,
+) -> rusqlite::Result<HashMap<(TopicId, EventId), StoredPost>> {
+    let mut ids: HashMap<TopicId, BTreeSet<EventId>> = HashMap::new();
+    for (topic, id) in wanted {
+        ids.entry(topic).or_default().insert(id);
+    }
+    let mut posts = HashMap::new();
+    for (topic, ids) in ids {
+        let of_topic = View::new(topic, reader, now).of_ids(conn, &ids)?;
+        posts.extend(of_topic.into_iter().map(|it| ((topic, it.event.id()), it)));
+    }
+    Ok(posts)
+}
+
 impl View {
     pub(crate) fn new(topic: TopicId, reader: AuthorId, now: i64) -> Self {
         Self {

@@ -5,14 +5,17 @@
 //! of the trial behind.
 
 use std::{
-    fs::{self, OpenOptions},
+    fs::OpenOptions,
     io::{self, Write as _},
     path::Path,
 };
 
 use kukuri_ports::StoreError;
 
-use crate::{connection::beside, error::file_error};
+use crate::{
+    connection::{beside, remove_if_there},
+    error::file_error,
+};
 
 /// As much as an event of the greatest size takes, in the log with all that is recorded about it.
 const TRIAL_BYTES: usize = 512 * 1_024;
@@ -24,11 +27,8 @@ const TRIAL_BYTES: usize = 512 * 1_024;
 pub fn check_room(path: &Path) -> Result<(), StoreError> {
     let trial = beside(path, "-room");
     let written = write_trial(&trial);
-    match fs::remove_file(&trial) {
-        Err(error) if error.kind() != io::ErrorKind::NotFound => {
-            tracing::warn!(%error, "the file of a trial was left");
-        }
-        _ => {}
+    if let Err(error) = remove_if_there(&trial) {
+        tracing::warn!(%error, "the file of a trial was left");
     }
     written.map_err(file_error)
 }

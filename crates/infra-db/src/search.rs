@@ -4,19 +4,14 @@
 //! match, and their texts decide. The queue is read before the index, so that a post which moves
 //! from one to the other meanwhile is seen twice rather than never.
 
-use std::{
-    cmp::Reverse,
-    collections::{BTreeMap, BTreeSet, HashMap},
-    ops::Range,
-    sync::Arc,
-};
+use std::{cmp::Reverse, collections::BTreeMap, ops::Range, sync::Arc};
 
 use kukuri_domain::{
     Attachment, AuthorId, EventId, EventOrder, TopicId,
     event::{EDIT_KIND, find_in_post},
     search::SearchQuery,
 };
-use kukuri_ports::{SearchHit, StoreError, StoredPost};
+use kukuri_ports::{SearchHit, StoreError};
 use rusqlite::{Connection, Row, params};
 
 use crate::{
@@ -24,7 +19,7 @@ use crate::{
     database::Database,
     edits::{latest_edit, stands},
     files::{self, has_file_tag},
-    posts::View,
+    posts::load_across_topics,
     sql, terms,
 };
 
@@ -365,16 +360,9 @@ fn load(
     reader: AuthorId,
     now: i64,
 ) -> rusqlite::Result<Vec<SearchHit>> {
-    let mut ids: BTreeMap<TopicId, BTreeSet<EventId>> = BTreeMap::new();
-    for (Reverse(order), topic) in best.found.keys() {
-        ids.entry(*topic).or_default().insert(order.id);
-    }
-    let mut stored: HashMap<(TopicId, EventId), StoredPost> = HashMap::new();
-    for (topic, ids) in ids {
-        let view = View::new(topic, reader, now);
-        let posts = view.of_ids(conn, &ids)?.into_iter();
-        stored.extend(posts.map(|post| ((topic, post.event.id()), post)));
-    }
+    let found = best.found.keys();
+    let wanted = found.map(|(Reverse(order), topic)| (*topic, order.id));
+    let mut stored = load_across_topics(conn, wanted, reader, now)?;
     let found = best.found.into_iter();
     let found = found.filter_map(|((Reverse(order), topic), matches)| {
         let stored = stored.remove(&(topic, order.id))?;

@@ -11,7 +11,10 @@ use std::{
 
 use kukuri_ports::StoreError;
 
-use crate::{connection::beside, room::check_room};
+use crate::{
+    connection::{beside, remove_if_there},
+    room::check_room,
+};
 
 const ENDING: &str = "-spare";
 
@@ -45,9 +48,7 @@ pub fn use_spare_room(path: &Path) {
 }
 
 pub(crate) fn release(path: &Path) {
-    if let Err(error) = fs::remove_file(beside(path, ENDING))
-        && error.kind() != io::ErrorKind::NotFound
-    {
+    if let Err(error) = remove_if_there(&beside(path, ENDING)) {
         tracing::warn!(%error, "failed to free the spare room");
     }
 }

@@ -297,6 +297,14 @@ pub(crate) enum Written {
 }
 
 impl Written {
+    /// The answer to one of the writes that [`Written::Changed`] lists.
+    pub(crate) fn has_changed(&self) -> bool {
+        match self {
+            Written::Changed(has_changed) => *has_changed,
+            _ => unreachable!("this write is answered by whether it changed anything"),
+        }
+    }
+
     fn new_events(&self) -> u64 {
         match self {
             Written::Commits(commits) => commits.iter().filter(|c| c.is_new).count() as u64,

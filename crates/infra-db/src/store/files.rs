@@ -11,7 +11,7 @@ use kukuri_ports::{
 use crate::{
     database::Database,
     files::{self, forgotten, records},
-    writer::{Write, Written},
+    writer::Write,
 };
 
 #[async_trait]
@@ -64,9 +64,6 @@ impl FileIndex for Database {
     }
 
     async fn unforget_file(&self, hash: FileHash) -> Result<bool, StoreError> {
-        match self.write(Write::UnforgetFile(hash)).await? {
-            Written::Changed(changed) => Ok(changed),
-            _ => unreachable!("unforgetting is answered by whether it changed anything"),
-        }
+        Ok(self.write(Write::UnforgetFile(hash)).await?.has_changed())
     }
 }

@@ -12,7 +12,7 @@ use crate::{
     convert::{author_id, event_order},
     database::Database,
     sql, unread,
-    writer::{Write, Written},
+    writer::Write,
 };
 
 const READ_MARKS: &str =
@@ -71,10 +71,7 @@ impl PreferenceStore for Database {
     }
 
     async fn set_bookmark(&self, record: BookmarkRecord) -> Result<bool, StoreError> {
-        match self.write(Write::Bookmark(record)).await? {
-            Written::Changed(changed) => Ok(changed),
-            _ => unreachable!("a bookmark is answered by whether it changed anything"),
-        }
+        Ok(self.write(Write::Bookmark(record)).await?.has_changed())
     }
 
     async fn bookmark_records(&self) -> Result<Vec<BookmarkRecord>, StoreError> {
@@ -108,9 +105,7 @@ impl PreferenceStore for Database {
 
 impl Database {
     async fn set_muted(&self, author: AuthorId, is_muted: bool) -> Result<bool, StoreError> {
-        match self.write(Write::Mute { author, is_muted }).await? {
-            Written::Changed(changed) => Ok(changed),
-            _ => unreachable!("muting is answered by whether it changed anything"),
-        }
+        let written = self.write(Write::Mute { author, is_muted }).await?;
+        Ok(written.has_changed())
     }
 }
