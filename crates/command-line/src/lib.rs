@@ -89,7 +89,7 @@ pub fn run(demo: fn(Demo) -> Pending<'static>) -> ExitCode {
 
 /// Reads the arguments; the help speaks the user's language.
 fn parsed() -> Result<Cli, clap::Error> {
-    language::choose(language::of_environment());
+    language::choose(kukuri_node::platform::preferred_language());
     let mut command = args::grouped_command();
     if language::is_japanese() {
         command = args::in_users_language(command);

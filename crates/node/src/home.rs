@@ -351,6 +351,26 @@ pub(crate) fn private_options() -> OpenOptions {
     options
 }
 
+/// A builder of folders that only their owner can open.
+pub fn private_folder_builder() -> fs::DirBuilder {
+    #[allow(unused_mut)] // Only Unix has modes.
+    let mut builder = fs::DirBuilder::new();
+    #[cfg(unix)]
+    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
+    builder
+}
+
+/// Removes a file. It is no error if there is none.
+///
+/// # Errors
+/// The system's error if the file stays.
+pub fn remove_if_there(path: &Path) -> io::Result<()> {
+    match fs::remove_file(path) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
+        removed => removed,
+    }
+}
+
 /// Waits until the name of a new or renamed file is on the disk. Its folder holds the name.
 ///
 /// # Errors
@@ -389,11 +409,7 @@ pub(crate) fn close_to_others(_file: &File) -> io::Result<()> {
 }
 
 fn make_folder(path: &Path) -> Result<(), HomeError> {
-    #[allow(unused_mut)] // Only Unix has modes.
-    let mut builder = fs::DirBuilder::new();
-    #[cfg(unix)]
-    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
-    match builder.recursive(true).create(path) {
+    match private_folder_builder().recursive(true).create(path) {
         Ok(()) => Ok(()),
         Err(error) => Err(match blocking_file(path) {
             Some(path) => HomeError::NotAFolder { path },

@@ -15,7 +15,7 @@ use std::time::{Instant, SystemTime, UNIX_EPOCH};
 use kukuri_application::ports::Clock;
 use kukuri_domain::{Now, UnixMs};
 
-pub use locale::prefers_japanese;
+pub use locale::preferred_language;
 pub use process::process;
 pub use signals::{StopSignal, StopSignals};
 

@@ -42,15 +42,6 @@ pub use views::{
     add_command, cause, detail, finding, remedy, source_result, source_state, standing,
 };
 
-/// What the user has chosen for all programs.
-pub fn of_environment() -> Language {
-    if kukuri_node::platform::prefers_japanese() {
-        Language::Japanese
-    } else {
-        Language::English
-    }
-}
-
 /// Chosen once, before anything is said.
 static IS_JAPANESE: AtomicBool = AtomicBool::new(false);
 

@@ -9,15 +9,11 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use kukuri_application::{
-    catalogue::{Language, problems::FileProblem},
-    files::Fetch,
-};
+use kukuri_application::{catalogue::Language, files::Fetch};
 use kukuri_bridge::AppError;
 use kukuri_node::{
     Failure, Home,
     config::{self, ConfigSources, Edit, NetworkMode},
-    home::is_full,
     home::read_if_present,
     replacement::Replacement,
 };
@@ -39,15 +35,6 @@ pub enum Theme {
     /// As the desktop has it.
     #[default]
     System,
-}
-
-/// The language of the environment, as the terminal takes it.
-fn language_of_environment() -> Language {
-    if kukuri_node::platform::prefers_japanese() {
-        Language::Japanese
-    } else {
-        Language::English
-    }
 }
 
 /// Which files are fetched without being asked.
@@ -119,7 +106,7 @@ impl Default for WindowSettings {
     fn default() -> Self {
         Self {
             theme: Theme::default(),
-            language: language_of_environment(),
+            language: kukuri_node::platform::preferred_language(),
             notifications: true,
             enter_posts: true,
             text_size: TEXT_SIZE,
@@ -391,13 +378,7 @@ fn prepare<'a>(
 
 /// The error about a file that could not be written.
 pub fn not_written(path: &Path, error: &io::Error) -> AppError {
-    let path = path.display().to_string();
-    let cause = error.to_string();
-    AppError::of(if is_full(error) {
-        FileProblem::PathFull { path, cause }
-    } else {
-        FileProblem::PathReadOnly { path, cause }
-    })
+    kukuri_node::failure::not_written(path, error).into()
 }
 
 #[cfg(test)]

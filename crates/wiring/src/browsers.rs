@@ -1,11 +1,10 @@
 //! Composes what serves browsers: the file of their sessions, the web server, and Web Push.
 
-use std::{io, path::PathBuf, sync::Arc};
+use std::{path::PathBuf, sync::Arc};
 
 use async_trait::async_trait;
 use kukuri_application::{
     browsers::{BrowserRecord, BrowserServices, BrowserStore},
-    catalogue::problems::FileProblem,
     keys::ProfileKeys,
     ports::Tunnel,
 };
@@ -15,7 +14,8 @@ use kukuri_infra_iroh::{
 use kukuri_infra_push::{PushConfig, WebPush};
 use kukuri_node::{
     Failure, Home,
-    home::{is_full, read_if_present, replace_private},
+    failure::not_written,
+    home::{read_if_present, replace_private},
 };
 use kukuri_web::{Server, ServerConfig};
 use tokio::task::spawn_blocking;
@@ -80,18 +80,6 @@ pub(crate) fn with_node(
 /// The sessions as one JSON file.
 struct SessionsFile(PathBuf);
 
-impl SessionsFile {
-    fn failure(&self, error: &io::Error) -> Failure {
-        let path = self.0.display().to_string();
-        let cause = error.to_string();
-        if is_full(error) {
-            FileProblem::PathFull { path, cause }.into()
-        } else {
-            FileProblem::PathReadOnly { path, cause }.into()
-        }
-    }
-}
-
 #[async_trait]
 impl BrowserStore for SessionsFile {
     async fn load(&self) -> Result<Vec<BrowserRecord>, Failure> {
@@ -100,7 +88,7 @@ impl BrowserStore for SessionsFile {
         let bytes = match read.map_err(Failure::unexpected)? {
             Ok(Some(bytes)) => bytes,
             Ok(None) => return Ok(Vec::new()),
-            Err(error) => return Err(self.failure(&error)),
+            Err(error) => return Err(not_written(&self.0, &error)),
         };
         Ok(serde_json::from_slice(&bytes).unwrap_or_else(|error| {
             tracing::warn!(%error, "{SESSIONS_FILE} is damaged; all browsers must sign in again");
@@ -113,7 +101,7 @@ impl BrowserStore for SessionsFile {
         let path = self.0.clone();
         let written = spawn_blocking(move || replace_private(&path, &bytes)).await;
         let written = written.map_err(Failure::unexpected)?;
-        written.map_err(|error| self.failure(&error))
+        written.map_err(|error| not_written(&self.0, &error))
     }
 }
 

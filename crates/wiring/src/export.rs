@@ -18,7 +18,9 @@ use kukuri_application::{
     operations::Progress,
 };
 use kukuri_domain::UnixMs;
-use kukuri_node::home::{create_new_private, in_home_folder, is_full, sync_folder};
+use kukuri_node::home::{
+    create_new_private, in_home_folder, is_full, private_folder_builder, sync_folder,
+};
 
 use crate::user_file::if_supported;
 
@@ -55,14 +57,14 @@ impl StagedFolder {
     fn create(path: PathBuf) -> io::Result<Self> {
         let is_new = !path.is_dir();
         if is_new {
-            create_private_folder(&path)?;
+            private_folder_builder().create(&path)?;
         } else if fs::read_dir(&path)?.next().is_some() {
             return Err(ErrorKind::AlreadyExists.into());
         }
         let staging = path.join(STAGING_FOLDER);
         let destination = Destination { path, is_new };
         // Of two exports into one folder, the second fails here.
-        create_private_folder(&staging)?;
+        private_folder_builder().create(&staging)?;
         Ok(Self {
             destination,
             staging,
@@ -77,7 +79,7 @@ impl StagedFolder {
                 return Err(ErrorKind::InvalidFilename.into());
             };
             if path != self.staging && !path.is_dir() {
-                create_private_folder(&path)?;
+                private_folder_builder().create(&path)?;
             }
             path.push(part);
         }
@@ -178,14 +180,6 @@ fn sync_tree(folder: &Path, progress: &Progress) -> io::Result<()> {
         last = Some(path);
     }
     last.map_or(Ok(()), |path| if_supported(sync_folder(&path)))
-}
-
-fn create_private_folder(path: &Path) -> io::Result<()> {
-    #[allow(unused_mut)] // Only Unix has modes.
-    let mut builder = fs::DirBuilder::new();
-    #[cfg(unix)]
-    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
-    builder.create(path)
 }
 
 fn to_failure(folder: &Path, error: &io::Error) -> Failure {

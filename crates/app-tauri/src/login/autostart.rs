@@ -6,7 +6,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use kukuri_node::home::in_home_folder;
+use kukuri_node::home::{in_home_folder, remove_if_there};
 
 use super::REPLACED;
 
@@ -65,10 +65,7 @@ impl Entry {
     }
 
     pub(super) fn remove(&self) -> io::Result<()> {
-        match fs::remove_file(&self.file) {
-            Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error),
-            _ => Ok(()),
-        }
+        remove_if_there(&self.file)
     }
 
     /// Mends an entry that an earlier release wrote after an upgrade, with a path that does not exist.

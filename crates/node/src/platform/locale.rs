@@ -2,12 +2,17 @@
 
 use std::ffi::OsString;
 
-/// Whether it is Japanese: by `LC_ALL`, then `LC_MESSAGES`, then `LANG`, and on Windows then by the display language.
-pub fn prefers_japanese() -> bool {
+use kukuri_domain::language::Language;
+
+/// The language by `LC_ALL`, then `LC_MESSAGES`, then `LANG`, and on Windows then by the display language.
+pub fn preferred_language() -> Language {
     let locale = of_variables(|name| std::env::var_os(name));
     #[cfg(windows)]
     let locale = locale.or_else(sys_locale::get_locale);
-    locale.is_some_and(|locale| locale.starts_with("ja"))
+    match locale {
+        Some(locale) if locale.starts_with("ja") => Language::Japanese,
+        _ => Language::English,
+    }
 }
 
 fn of_variables(variable: impl Fn(&str) -> Option<OsString>) -> Option<String> {

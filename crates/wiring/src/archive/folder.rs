@@ -5,7 +5,7 @@
 //! that has such a name. Must never write or delete through a link below the folder that the user has named.
 
 use std::{
-    fs::{self, DirBuilder, File},
+    fs::{self, File},
     io::{self, BufReader, BufWriter, Read, Write},
     path::{Path, PathBuf},
     sync::Arc,
@@ -26,7 +26,7 @@ use kukuri_infra_keyring::{
 };
 use kukuri_node::{
     Failure, Home,
-    home::{self, in_home_folder},
+    home::{self, in_home_folder, remove_if_there},
     platform::SystemClock,
 };
 use serde_json::{Value, json};
@@ -422,19 +422,8 @@ fn make_folder(path: &Path) -> io::Result<()> {
     if path.is_dir() {
         return Ok(());
     }
-    #[allow(unused_mut)] // Only Unix has modes.
-    let mut builder = DirBuilder::new();
-    #[cfg(unix)]
-    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
-    builder.create(path)?;
+    home::private_folder_builder().create(path)?;
     user_file::if_supported(home::sync_folder(path))
-}
-
-fn remove_if_there(path: &Path) -> io::Result<()> {
-    match fs::remove_file(path) {
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
-        removed => removed,
-    }
 }
 
 fn is_hex(name: &str, digits: usize) -> bool {

@@ -5,7 +5,7 @@
 
 use std::{
     collections::BTreeSet,
-    fs::{self, DirBuilder, File},
+    fs::{self, File},
     io::{self, Write},
     path::{Path, PathBuf},
 };
@@ -201,11 +201,10 @@ fn is_folder(path: &Path) -> bool {
 }
 
 fn make_folder_of(file: &Path) -> io::Result<()> {
-    let mut builder = DirBuilder::new();
-    #[cfg(unix)]
-    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
     let folder = file.parent().expect("it lies in the profile's folder");
-    builder.recursive(true).create(folder)
+    home::private_folder_builder()
+        .recursive(true)
+        .create(folder)
 }
 
 fn warn_if_failed(deleted: Result<(), Failure>) {
