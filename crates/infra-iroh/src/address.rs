@@ -77,16 +77,7 @@ pub(crate) fn transport_addresses(
 /// of no use to strangers, and tell them about a private network.
 pub(crate) fn is_public(ip: IpAddr) -> bool {
     match ip.to_canonical() {
-        IpAddr::V4(ip) => {
-            let [a, b, c, _] = ip.octets();
-            let is_shared = a == 100 && (64..128).contains(&b);
-            let is_benchmark = a == 198 && (18..20).contains(&b);
-            let is_protocol = (a, b, c) == (192, 0, 0);
-            let is_reserved = a == 0 || a >= 224;
-            let is_special = is_shared || is_benchmark || is_protocol || is_reserved;
-            let is_local = ip.is_private() || ip.is_loopback() || ip.is_link_local();
-            !(is_special || is_local || ip.is_documentation())
-        }
+        IpAddr::V4(ip) => kukuri_domain::ip::is_public(ip.into()),
         IpAddr::V6(ip) => {
             let [a, b, ..] = ip.segments();
             let is_documentation = (a, b) == (0x2001, 0xdb8) || (a == 0x3fff && b < 0x1000);

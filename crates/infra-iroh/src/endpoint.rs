@@ -268,15 +268,9 @@ fn wanted_port(bind: &[SocketAddr]) -> u16 {
 }
 
 fn is_address_in_use(error: &(dyn StdError + 'static)) -> bool {
-    let mut next = Some(error);
-    while let Some(error) = next {
-        let io = error.downcast_ref::<io::Error>();
-        if io.is_some_and(|error| error.kind() == io::ErrorKind::AddrInUse) {
-            return true;
-        }
-        next = error.source();
-    }
-    false
+    std::iter::successors(Some(error), |cause| (*cause).source())
+        .filter_map(|cause| cause.downcast_ref::<io::Error>())
+        .any(|cause| cause.kind() == io::ErrorKind::AddrInUse)
 }
 
 pub(crate) fn other(error: impl StdError + Send + Sync + 'static) -> NetworkError {

@@ -23,7 +23,7 @@ use crate::{
     connect::Dialler,
     connections::Connections,
     exchange::{ExchangeError, STALL_TIMEOUT},
-    stream::StreamError,
+    stream::{StreamError, broken},
     tasks::Tasks,
 };
 
@@ -221,10 +221,7 @@ impl KeptConnections {
 
 fn into_network_error(peer: PeerId, error: ExchangeError) -> NetworkError {
     match error {
-        ExchangeError::Stream(error @ StreamError::Io(_)) => NetworkError::Unreachable {
-            peer,
-            reason: Reason::from(&error),
-        },
+        ExchangeError::Stream(error @ StreamError::Io(_)) => broken(peer, &error),
         ExchangeError::Stalled => NetworkError::Unreachable {
             peer,
             reason: Reason::NoAnswer {

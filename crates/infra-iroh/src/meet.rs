@@ -213,16 +213,7 @@ async fn open(connection: &Connection, local: PeerId, topics: &Topics) -> Result
         accepter_nonce,
     };
     let own = meeting.tags(topics, Side::Opener);
-    write_frame(
-        &mut send,
-        &MeetFrame::Tags {
-            nonce: opener_nonce,
-            tags: own,
-        }
-        .encode(),
-    )
-    .await?;
-    finish(&mut send);
+    send_tags(&mut send, opener_nonce, own).await?;
     let tags = tags.into_iter().collect();
     Ok(Shown { meeting, tags })
 }
@@ -244,16 +235,7 @@ async fn accept(connection: &Connection, local: PeerId, topics: &Topics) -> Resu
         accepter_nonce,
     };
     let own = meeting.tags(topics, Side::Accepter);
-    write_frame(
-        &mut send,
-        &MeetFrame::Tags {
-            nonce: accepter_nonce,
-            tags: own,
-        }
-        .encode(),
-    )
-    .await?;
-    finish(&mut send);
+    send_tags(&mut send, accepter_nonce, own).await?;
     match read(&mut recv).await? {
         // What they say is nothing to us: the opener of the meeting dials.
         MeetFrame::Tags { nonce, .. } if nonce == opener_nonce => Ok(()),
@@ -267,9 +249,16 @@ async fn read(recv: &mut RecvStream) -> Result<MeetFrame, MeetError> {
     )?)
 }
 
-fn finish(send: &mut SendStream) {
+/// Writes the last frame of this side, and finishes the stream.
+async fn send_tags(
+    send: &mut SendStream,
+    nonce: Nonce,
+    tags: Vec<MeetTag>,
+) -> Result<(), MeetError> {
+    write_frame(send, &MeetFrame::Tags { nonce, tags }.encode()).await?;
     // It fails only when the stream is closed already, which is what is wanted.
     let _ = send.finish();
+    Ok(())
 }
 
 /// The accepting side.

@@ -18,7 +18,7 @@ use kukuri_domain::{
     wire::{PAIR_ALPN, PairFrame, PairingReply},
 };
 use kukuri_ports::{
-    NetworkError, PairingGuest, PairingLink, PairingListener, PairingProvider, Reason, SecretBytes,
+    NetworkError, PairingGuest, PairingLink, PairingListener, PairingProvider, SecretBytes,
 };
 use tokio::time::timeout;
 use zeroize::Zeroizing;
@@ -32,7 +32,7 @@ use crate::{
     home_relay::HomeRelay,
     known::KnownAddresses,
     ranking::Ranking,
-    stream::{StreamError, read_frame, write_frame},
+    stream::{StreamError, broken, read_frame, write_frame},
 };
 
 /// How long a guest may take to say what it wants.
@@ -240,13 +240,6 @@ impl PairingProvider for Provider {
 
     async fn abort(self: Box<Self>) {
         self.endpoint.close().await;
-    }
-}
-
-fn broken(peer: PeerId, error: &StreamError) -> NetworkError {
-    NetworkError::Unreachable {
-        peer,
-        reason: Reason::from(error),
     }
 }
 

@@ -7,7 +7,8 @@ use std::io;
 
 use bytes::Bytes;
 use iroh::endpoint::SendStream;
-use kukuri_ports::Reason;
+use kukuri_domain::PeerId;
+use kukuri_ports::{NetworkError, Reason};
 use thiserror::Error;
 use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWrite, AsyncWriteExt as _};
 
@@ -42,6 +43,12 @@ impl From<io::Error> for StreamError {
             _ => Self::Io(error),
         }
     }
+}
+
+/// The error for a peer whose stream has failed.
+pub(crate) fn broken(peer: PeerId, error: &StreamError) -> NetworkError {
+    let reason = Reason::from(error);
+    NetworkError::Unreachable { peer, reason }
 }
 
 /// Writes one frame in one piece, so that a short one leaves in one packet.

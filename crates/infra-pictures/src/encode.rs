@@ -1,7 +1,7 @@
 //! Writes finished pixels as a JPEG or a PNG. Must never write metadata.
 
 use image::{
-    DynamicImage, ImageEncoder as _, RgbImage,
+    DynamicImage, ImageEncoder, RgbImage,
     codecs::{
         jpeg::JpegEncoder,
         png::{CompressionType, FilterType, PngEncoder},
@@ -132,28 +132,23 @@ fn describe(image: &DynamicImage, bytes: Vec<u8>) -> Picture {
 
 fn jpeg(image: &DynamicImage, quality: u8) -> Result<Vec<u8>, NoPicture> {
     let mut file = Vec::new();
-    JpegEncoder::new_with_quality(&mut file, quality)
-        .write_image(
-            image.as_bytes(),
-            image.width(),
-            image.height(),
-            image.color().into(),
-        )
-        .map_err(failure)?;
+    let encoder = JpegEncoder::new_with_quality(&mut file, quality);
+    write(image, encoder)?;
     Ok(file)
 }
 
 fn png(image: &DynamicImage) -> Result<Vec<u8>, NoPicture> {
     let mut file = Vec::new();
-    PngEncoder::new_with_quality(&mut file, CompressionType::Default, FilterType::Adaptive)
-        .write_image(
-            image.as_bytes(),
-            image.width(),
-            image.height(),
-            image.color().into(),
-        )
-        .map_err(failure)?;
+    let encoder =
+        PngEncoder::new_with_quality(&mut file, CompressionType::Default, FilterType::Adaptive);
+    write(image, encoder)?;
     Ok(file)
+}
+
+fn write(image: &DynamicImage, encoder: impl ImageEncoder) -> Result<(), NoPicture> {
+    let colour = image.color().into();
+    let written = encoder.write_image(image.as_bytes(), image.width(), image.height(), colour);
+    written.map_err(failure)
 }
 
 fn failure(error: image::ImageError) -> NoPicture {

@@ -9,7 +9,7 @@ use async_trait::async_trait;
 use futures_util::{StreamExt as _, stream::unfold};
 use iroh::endpoint::{Connection, RecvStream, SendStream, VarInt};
 use kukuri_domain::wire::FileFrame;
-use kukuri_ports::{FileStream, FrameSender, NetworkError, Reason, Route};
+use kukuri_ports::{FileStream, FrameSender, NetworkError, Route};
 use tokio::{sync::oneshot, time::timeout};
 use tokio_util::sync::CancellationToken;
 use tracing::debug;
@@ -18,7 +18,7 @@ use super::route_of;
 use crate::{
     address::peer_id,
     exchange::{Exchange, ExchangeError},
-    stream::{StreamError, read_frame, write_owned_frame},
+    stream::{StreamError, broken, read_frame, write_owned_frame},
 };
 
 /// How long the peer has to take what was sent on a stream that the application has dropped.
@@ -88,10 +88,7 @@ struct Sender {
 impl FrameSender for Sender {
     async fn send(&mut self, frame: FileFrame) -> Result<(), NetworkError> {
         let peer = peer_id(self.connection.remote_id());
-        let failed = |error: StreamError| NetworkError::Unreachable {
-            peer,
-            reason: Reason::from(&error),
-        };
+        let failed = |error: StreamError| broken(peer, &error);
         let (Some((send, _)), false) = (&mut self.open, self.is_mid_frame) else {
             return Err(failed(StreamError::Ended));
         };

@@ -43,13 +43,7 @@ impl From<&VaultError> for Failure {
 
 /// Whether somebody pressed Ctrl-C when the passphrase was asked for.
 fn was_interrupted(error: &VaultError) -> bool {
-    let mut cause = error.source();
-    while let Some(error) = cause {
-        let io = error.downcast_ref::<std::io::Error>();
-        if io.is_some_and(|error| error.kind() == std::io::ErrorKind::Interrupted) {
-            return true;
-        }
-        cause = error.source();
-    }
-    false
+    std::iter::successors(error.source(), |cause| (*cause).source())
+        .filter_map(|cause| cause.downcast_ref::<std::io::Error>())
+        .any(|cause| cause.kind() == std::io::ErrorKind::Interrupted)
 }
