@@ -174,14 +174,7 @@ impl SourceKind {
 
     /// The name that JSON and logs use.
     pub fn code(self) -> &'static str {
-        match self {
-            SourceKind::Ticket => "ticket",
-            SourceKind::Known => "known",
-            SourceKind::Mdns => "mdns",
-            SourceKind::Dht => "dht",
-            SourceKind::Manual => "manual",
-            SourceKind::Bootstrap => "bootstrap",
-        }
+        FoundBy::from(self).code()
     }
 }
 

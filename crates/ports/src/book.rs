@@ -35,6 +35,17 @@ impl JoinedTopic {
         }
     }
 
+    /// A private topic. Its current epoch is only in its membership log.
+    pub fn private(id: TopicId, name: TopicName, joined_at: UnixMs) -> Self {
+        Self {
+            id,
+            name,
+            visibility: Visibility::Private,
+            epoch: Epoch(0),
+            joined_at,
+        }
+    }
+
     /// The topic of these keys.
     pub fn of(keys: &TopicKeys, joined_at: UnixMs) -> Self {
         Self {

@@ -16,10 +16,10 @@ use std::{
 
 use futures_util::future::BoxFuture;
 use kukuri_domain::{
-    DeviceId, Epoch, SignedEvent, TopicId, TopicKeys, TopicName, VerifiedEvent,
+    DeviceId, SignedEvent, TopicId, TopicKeys, TopicName, VerifiedEvent,
     peer::SourceKind,
     roster::{MemberSecret, OwnerKey, Ticket},
-    topic::{GroupId, Visibility},
+    topic::GroupId,
 };
 use kukuri_protocol::{
     membership::{Command, Me, Membership, Refused, is_left},
@@ -228,20 +228,6 @@ impl Engine {
         entered
     }
 
-    /// Enters a private topic to which another device of the user has added this one. `log` is the membership log that
-    /// the other device has sent.
-    ///
-    /// # Errors
-    /// Those of [`enter_with_keys`](Self::enter_with_keys).
-    pub async fn enter_as_device(
-        &self,
-        group: GroupId,
-        name: TopicName,
-        log: Vec<SignedEvent>,
-    ) -> Result<(), PrivateError> {
-        self.enter_with_keys(group, name, log, Vec::new()).await
-    }
-
     /// Stores statements of the membership log and member keys that another device of the user has sent.
     ///
     /// The topic may be running, left or new on this device. A key is skipped unless the log lists it as the user's. A
@@ -428,13 +414,7 @@ impl Engine {
 
     /// The topic book's row for a private topic that is joined now.
     fn recorded(&self, id: TopicId, name: TopicName) -> JoinedTopic {
-        JoinedTopic {
-            id,
-            name,
-            visibility: Visibility::Private,
-            epoch: Epoch(0),
-            joined_at: self.inner.ports.clock.now().unix,
-        }
+        JoinedTopic::private(id, name, self.inner.ports.clock.now().unix)
     }
 }
 

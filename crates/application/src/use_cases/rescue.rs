@@ -12,7 +12,7 @@ mod salvage;
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{
-    Epoch, TopicId, TopicName, UnixMs,
+    TopicId, TopicName, UnixMs,
     roster::{OwnerKey, OwnerSecret},
     topic::Visibility,
 };
@@ -231,13 +231,7 @@ async fn write_book(
     for (id, name) in latest_names(salvage, groups) {
         let is_in = groups.get(&id).is_some_and(|it| it.is_in && !it.is_stopped);
         if !salvage.has_all_names && is_in && kept.insert(id) {
-            let topic = JoinedTopic {
-                id,
-                name,
-                visibility: Visibility::Private,
-                epoch: Epoch(0),
-                joined_at: UnixMs::default(),
-            };
+            let topic = JoinedTopic::private(id, name, UnixMs::default());
             book.join(topic).await?;
         }
     }

@@ -165,6 +165,15 @@ pub trait Timeline: Send + Sync {
         author: AuthorId,
     ) -> Result<Option<StoredProfile>, StoreError>;
 
+    /// Whether an author has posted in this topic, or published their profile there.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn has_written_in(&self, topic: TopicId, author: AuthorId) -> Result<bool, StoreError> {
+        let posted = self.authors_within(topic, author..=author, 1).await?;
+        Ok(!posted.is_empty() || self.profile_in(topic, author).await?.is_some())
+    }
+
     /// Stores the user's own author profile before it is published to any topic. The later one wins.
     ///
     /// # Errors

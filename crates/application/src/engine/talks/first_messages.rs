@@ -308,7 +308,7 @@ impl LocalEntries {
         {
             return Ok(false);
         }
-        if self.has_written_in(talk, by).await? {
+        if self.store.has_written_in(talk, by).await? {
             // The author writes in the talk already, so take no more texts. Still take the deletions: an unsent message
             // that was deleted never becomes a post, so nothing else would remove its first message.
             if sealed.gone.is_empty() {
@@ -394,11 +394,6 @@ impl LocalEntries {
             Some(new) if new == known => Ok(()),
             new => self.overwrite(key(), new.as_ref()).await,
         }
-    }
-
-    async fn has_written_in(&self, talk: TopicId, by: AuthorId) -> Result<bool, StoreError> {
-        let authors = self.store.authors_within(talk, by..=by, 1).await?;
-        Ok(!authors.is_empty() || self.store.profile_in(talk, by).await?.is_some())
     }
 
     fn key_of_messages(&self, by: AuthorId, talk: TopicId) -> RecordKey<ReceivedMessages> {

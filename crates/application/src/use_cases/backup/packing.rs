@@ -45,6 +45,7 @@ pub(super) struct Packer<'a> {
 }
 
 /// Takes the stream as a writer, and checks each file. It can also store the files for a restore (*stage* them).
+#[derive(Default)]
 pub(super) struct Unpacker {
     staged: Option<Arc<dyn StagedFiles>>,
     header: Vec<u8>,
@@ -176,13 +177,7 @@ impl Read for Packer<'_> {
 impl Unpacker {
     /// Only checks the files.
     pub(super) fn checking() -> Self {
-        Self {
-            staged: None,
-            header: Vec::new(),
-            current: None,
-            intact: BTreeSet::new(),
-            is_damaged: false,
-        }
+        Self::default()
     }
 
     /// Writes the files into `staged`. They must not be used unless `finish` returns them as intact.

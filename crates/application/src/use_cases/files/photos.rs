@@ -261,11 +261,7 @@ impl Files {
                 None => latest.file.is_some(),
             };
             // Skip public topics, and private ones of which this device is not currently a member.
-            if !is_due
-                || topic
-                    .group()
-                    .is_none_or(|group| group.standing() != Standing::In)
-            {
+            if !is_due || !is_in_private(&topic) {
                 continue;
             }
             let key = source.map(|source| FileKey {
@@ -298,9 +294,7 @@ impl Files {
                 && event.order().at().is_ahead_of(self.library.now())
                 && let Some(of) = event.photo_of()
                 && let Some(topic) = self.engine.topic(id)
-                && topic
-                    .group()
-                    .is_some_and(|group| group.standing() == Standing::In)
+                && is_in_private(&topic)
             {
                 let there = events.iter().filter(|(topic, _)| topic == id);
                 let times = Vec::from_iter(there.map(|(_, event)| event.order().at()));
@@ -320,9 +314,7 @@ impl Files {
                 && event.photo_of() == Some(PhotoOf::Person)
                 && event.order().at().is_ahead_of(self.library.now())
                 && let Some(topic) = self.engine.topic(&id)
-                && topic
-                    .group()
-                    .is_some_and(|group| group.standing() == Standing::In)
+                && is_in_private(&topic)
             {
                 topic.delete(event.id()).await?;
             }
@@ -458,4 +450,10 @@ async fn admins(topic: &TopicHandle) -> Vec<AuthorId> {
         .filter(|member| member.role != Role::Member)
         .map(|member| member.author.pubkey)
         .collect()
+}
+
+/// Whether the topic is private, and this device is one of its members.
+fn is_in_private(topic: &TopicHandle) -> bool {
+    let group = topic.group();
+    group.is_some_and(|group| group.standing() == Standing::In)
 }

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use kukuri_domain::{
-    AuthorId, Epoch, TopicId, TopicKeys, TopicName, TopicRef, UnixMs, event,
+    AuthorId, TopicId, TopicKeys, TopicName, TopicRef, UnixMs, event,
     topic::{TopicNameError, Visibility},
 };
 use kukuri_protocol::safeguard::Safeguard;
@@ -119,13 +119,7 @@ impl Stored {
             .rev()
         {
             if self.book.joined_topic(id).await?.is_none() && self.store.count(id).await? > 0 {
-                return Ok(Some(JoinedTopic {
-                    id,
-                    name,
-                    visibility: Visibility::Private,
-                    epoch: Epoch(0),
-                    joined_at: UnixMs(0),
-                }));
+                return Ok(Some(JoinedTopic::private(id, name, UnixMs(0))));
             }
         }
         Ok(None)

@@ -45,7 +45,8 @@ impl Running {
             let members = members::members(&group.roster().await?).members;
             return Ok(members.iter().any(|member| member.author.pubkey == author));
         }
-        if self.stored.was_in(topic.keys().id, author).await? {
+        let store = &self.stored.store;
+        if store.has_written_in(topic.keys().id, author).await? {
             return Ok(true);
         }
         let peers = topic.peers().await?;
@@ -58,17 +59,11 @@ impl Stored {
     async fn show_person(&self, author: AuthorId) -> Result<PersonView, Failure> {
         let mut topics = Vec::new();
         for topic in self.list_joined().await? {
-            if !topic.name.is_of_devices() && self.was_in(topic.id, author).await? {
+            if !topic.name.is_of_devices() && self.store.has_written_in(topic.id, author).await? {
                 topics.push((topic.name, topic.id));
             }
         }
         self.build_person_view(author, topics).await
-    }
-
-    /// Whether somebody has posted in a topic, or published their name there.
-    async fn was_in(&self, topic: TopicId, author: AuthorId) -> Result<bool, Failure> {
-        let posted = self.store.authors_within(topic, author..=author, 1).await?;
-        Ok(!posted.is_empty() || self.store.profile_in(topic, author).await?.is_some())
     }
 
     async fn build_person_view(

@@ -207,7 +207,8 @@ async fn a_log_from_another_device_joins_the_topic_only_if_it_gives_a_place() {
     assert!(phone.topic(&id).is_none());
     assert_eq!(roster(&phone, id).await.member_keys.len(), 1);
 
-    let entered = phone.enter_as_device(group(&at_b).id(), home(), log_of(&b, id).await);
+    let entered =
+        phone.enter_with_keys(group(&at_b).id(), home(), log_of(&b, id).await, Vec::new());
     entered.await.expect("enters");
     let at_phone = phone.topic(&id).expect("it is joined");
     assert_eq!(group(&at_phone).standing(), Standing::In);
