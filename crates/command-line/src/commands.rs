@@ -129,9 +129,15 @@ async fn run_with_client(
 
 fn run_with_node<'a>(args: &'a ProfileArgs, work: Box<dyn Work + 'a>) -> Pending<'a> {
     with_client(args, Need::Node, async move |access, console| {
-        if let Some(node) = access.own_node() {
-            node.join_noted_topics().await?;
-        }
+        join_topics(access).await?;
         work.start(access, console).await
     })
+}
+
+/// Joins the profile's topics, if the node was started for this command. Any other node has joined them already.
+async fn join_topics(access: &Access) -> Result<(), Failure> {
+    if let Some(node) = access.own_node() {
+        node.join_noted_topics().await?;
+    }
+    Ok(())
 }

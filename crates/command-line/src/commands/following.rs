@@ -25,6 +25,7 @@ use self::{cursor_file::CursorFile, program::Program};
 use crate::{
     access,
     args::{FollowArgs, ProfileArgs},
+    commands::join_topics,
 };
 
 pub(super) use recreation::Recreation;
@@ -73,9 +74,7 @@ pub(super) async fn run<P: Position>(
             }
         };
         let following = async {
-            if let Some(node) = access.own_node() {
-                node.join_noted_topics().await?;
-            }
+            join_topics(&access).await?;
             loop {
                 let Err(halt) = follow(access.client(), &mut outlet).await;
                 console.remark(&match halt {

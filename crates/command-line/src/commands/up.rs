@@ -16,7 +16,7 @@ use kukuri_terminal::{
 };
 use kukuri_wiring::{Access, Need, Running};
 
-use super::with_guard;
+use super::{join_topics, with_guard};
 use crate::args::ProfileArgs;
 
 /// Members whose names are remembered; beyond it all are forgotten and known by their ids.
@@ -95,9 +95,7 @@ async fn already_running(access: &Access) -> Failure {
 async fn print_events(access: &Access, console: Console) -> Result<(), Failure> {
     let client = access.client();
     let mut events = client.subscribe_all().await?;
-    if let Some(node) = access.own_node() {
-        node.join_noted_topics().await?;
-    }
+    join_topics(access).await?;
     if !console.is_json {
         console.text(&render::up_intro(&client.status().await?))?;
         if let Some(addr) = access.own_node().and_then(Running::metrics_addr) {

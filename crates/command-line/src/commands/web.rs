@@ -21,7 +21,7 @@ use kukuri_wiring::{Access, Need};
 use serde_json::json;
 use tokio::time::sleep;
 
-use super::{unless_interrupted, waiting, with_client, with_guard, with_node};
+use super::{join_topics, unless_interrupted, waiting, with_client, with_guard, with_node};
 use crate::args::{ProfileArgs, WebArgs, WebCommand};
 
 /// How often `web add` asks what has become of its code.
@@ -46,9 +46,7 @@ pub async fn run(args: &ProfileArgs, options: &WebArgs) -> Result<(), Failure> {
 
 async fn serve(args: &ProfileArgs, opens: bool) -> Result<(), Failure> {
     with_guard(args, Need::LastingNode, async |access, console, guard| {
-        if let Some(node) = access.own_node() {
-            node.join_noted_topics().await?;
-        }
+        join_topics(access).await?;
         let offer = access
             .client()
             .add_browser(None, WebReach::Machine, false)

@@ -16,7 +16,7 @@ use kukuri_terminal::{
     qr, render,
     stopping::StopGuard,
 };
-use kukuri_wiring::{Access, Need, start::pairing_link};
+use kukuri_wiring::{Need, start::pairing_link};
 use serde_json::json;
 use tokio::time::{Instant, sleep};
 
@@ -25,6 +25,7 @@ use crate::{
     args::ProfileArgs,
     commands::{
         backup::{automatic, unused},
+        join_topics,
         members::secrets::{new_file, read_ticket, write_new},
         progress::watched,
         waiting::announced,
@@ -48,7 +49,8 @@ pub(super) async fn add(
     let place = place_of(args)?;
     let out = new_file(out)?;
     with_guard(args, Need::Node, async |access, console, guard| {
-        let client = joined(access).await?;
+        join_topics(access).await?;
+        let client = access.client();
         let link = pairing_link(&place.settings).await?;
         let provider = Provider::start(client.clone(), &place, &link, kind).await?;
         let ticket = provider.ticket();
@@ -132,7 +134,8 @@ pub(super) async fn accept(args: &ProfileArgs, from: Option<&Path>) -> Result<()
     .await?;
     drop((lock, guard));
     with_guard(args, Need::Node, async |access, console, guard| {
-        let client = joined(access).await?;
+        join_topics(access).await?;
+        let client = access.client();
         let is_complete = wait_for_topics(client, client.peer_id(), console, guard).await?;
         if access.own_node().is_some() {
             let line = say!(
@@ -149,13 +152,6 @@ pub(super) async fn accept(args: &ProfileArgs, from: Option<&Path>) -> Result<()
         Ok(())
     })
     .await
-}
-
-async fn joined(access: &Access) -> Result<&Client, Failure> {
-    if let Some(node) = access.own_node() {
-        node.join_noted_topics().await?;
-    }
-    Ok(access.client())
 }
 
 fn say_if_incomplete(is_complete: bool, console: Console) {

@@ -19,7 +19,7 @@ use kukuri_wiring::{Access, Need, user_file};
 
 use crate::{
     args::ProfileArgs,
-    commands::{progress, unless_interrupted, with_guard},
+    commands::{join_topics, progress, unless_interrupted, with_guard},
 };
 
 /// Files of a topic, each with its destination.
@@ -67,13 +67,6 @@ where
         .await?;
     }
     Ok(found)
-}
-
-async fn join_topics(access: &Access) -> Result<(), Failure> {
-    if let Some(node) = access.own_node() {
-        node.join_noted_topics().await?;
-    }
-    Ok(())
 }
 
 impl Download {

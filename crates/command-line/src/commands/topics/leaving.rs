@@ -18,7 +18,7 @@ use serde_json::json;
 use super::warn_if_public_now;
 use crate::{
     args::ProfileArgs,
-    commands::{waiting, with_client},
+    commands::{join_topics, waiting, with_client},
 };
 
 /// `kukuri topic leave`
@@ -45,9 +45,7 @@ async fn leave_now(
     is_agreed: bool,
 ) -> Result<(), Failure> {
     let client = access.client();
-    if let Some(node) = access.own_node() {
-        node.join_noted_topics().await?;
-    }
+    join_topics(access).await?;
     let view = client.topic(topic).await?;
     let topic = view.named();
     let is_private = view.visibility == Visibility::Private;
