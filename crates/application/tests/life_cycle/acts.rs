@@ -117,6 +117,8 @@ pub enum Act {
     Away(Person),
     /// `PERSON back`
     Back(Person),
+    /// `DEVICE away`, or `back`: the same for one device, which also stays away through a recovery.
+    SetAbsent(Device, bool),
     /// `PERSON gone`: their devices break, and they restore no backup.
     Gone(Person),
     /// `DEVICE disk missing|full|ok`: the disk of its automatic backups.
@@ -275,6 +277,8 @@ pub enum Command {
     Put(Destination, &'static str, u32, Size),
     /// `delete FILE`: deletes its post, or its entry.
     Delete(u32),
+    /// `edit FILE`: edits its post.
+    Edit(u32),
     /// `forget FILE`
     Forget(u32),
     /// `sync DESTINATION`
@@ -291,6 +295,8 @@ pub enum Command {
     Admin(Topic, Person),
     /// `remove TOPIC PERSON`
     Remove(Topic, Person),
+    /// `remove-since TOPIC PERSON`: also undoes all that they did after the log's first line.
+    RemoveSince(Topic, Person),
     /// `confirm DESTINATION DEVICE`: types the words that the checklist of that device shows.
     Confirm(Destination, Device),
     /// `leave TOPIC`
@@ -535,6 +541,8 @@ impl<'a> Words<'a> {
     fn act_of(&mut self, device: Device) -> Option<Act> {
         let (mode, verb) = match self.next()? {
             "start" => return Some(Act::Start(device)),
+            "away" => return Some(Act::SetAbsent(device, true)),
+            "back" => return Some(Act::SetAbsent(device, false)),
             "show" => return Some(Act::Show(device)),
             "stop" => return Some(Act::Stop(device)),
             "wipe" => return Some(Act::Wipe(device)),
@@ -618,6 +626,7 @@ impl<'a> Words<'a> {
                 Command::Put(destination, key, self.number()?, self.size()?)
             }
             "delete" => Command::Delete(self.number()?),
+            "edit" => Command::Edit(self.number()?),
             "forget" => Command::Forget(self.number()?),
             "sync" => Command::Sync(self.destination()?),
             "fetch" => Command::Fetch(self.number()?),
@@ -626,6 +635,7 @@ impl<'a> Words<'a> {
             "leave-talk" => Command::LeaveTalk(self.person()?),
             "admin" => Command::Admin(self.topic()?, self.person()?),
             "remove" => Command::Remove(self.topic()?, self.person()?),
+            "remove-since" => Command::RemoveSince(self.topic()?, self.person()?),
             "confirm" => Command::Confirm(self.destination()?, self.device()?),
             "leave" => Command::Leave(self.topic()?),
             "erase" => Command::Erase(self.topic()?),

@@ -44,6 +44,8 @@ pub struct Model {
     pub backups: BTreeMap<u32, (Device, DeviceState)>,
     /// The people whose own devices do not run.
     pub away: BTreeSet<Person>,
+    /// The devices that do not run although their people are there.
+    pub absent: BTreeSet<Device>,
     /// The people who restore no backup.
     pub gone: BTreeSet<Person>,
     keys: Vec<Key>,
@@ -255,7 +257,8 @@ impl Model {
 
     /// Whether the device stays off with its person. A thief does not wait for them.
     pub fn is_away(&self, device: Device) -> bool {
-        self.away.contains(device.person) && !self.devices[&device].is_stolen
+        (self.away.contains(device.person) || self.absent.contains(&device))
+            && !self.devices[&device].is_stolen
     }
 
     /// Whether a settle would decide anything.

@@ -16,6 +16,7 @@ mod moves;
 mod notes;
 mod open_invites;
 mod parcels;
+mod promise;
 mod reading;
 mod recovery;
 mod requests;
@@ -126,6 +127,7 @@ pub struct Simulation {
     notes: Vec<notes::Note>,
     moves: moves::Moves,
     thieves: thieves::Thieves,
+    promise: promise::Promise,
     owner_files: BTreeMap<(Topic, bool), Zeroizing<String>>,
     /// The disk of the device that made each backup, at that time.
     backups: BTreeMap<u32, Disk>,
@@ -183,6 +185,7 @@ impl Simulation {
             notes: Vec::new(),
             moves: moves::Moves::default(),
             thieves: thieves::Thieves::default(),
+            promise: promise::Promise::default(),
             owner_files: BTreeMap::new(),
             backups: BTreeMap::new(),
             auto_backups: auto_backups::AutoBackups::default(),
@@ -309,6 +312,7 @@ impl Simulation {
             // The user has told the checklist what a removed device was then.
             Act::Steal(device) if exists(device) && self.model.devices[&device].is_honest() => {
                 self.model.lose(device, true);
+                self.record_theft(device);
                 self.give_up_notes(device.person);
                 self.give_up_requests(device.person);
                 self.give_up_recreated_topics(device);
@@ -333,6 +337,11 @@ impl Simulation {
                 }
             }
             Act::Back(person) => drop(self.model.away.remove(person)),
+            Act::SetAbsent(device, true) if exists(device) => {
+                self.model.absent.insert(device);
+                self.world.stop(device).await;
+            }
+            Act::SetAbsent(device, false) => drop(self.model.absent.remove(&device)),
             Act::Gone(person) => {
                 self.model.gone.insert(person);
                 for device in self.world.devices() {

@@ -167,6 +167,21 @@ fn slow_a_lost_phone_invites_and_leaves() {
     play(include_str!("stories/a_lost_phone_invites_and_leaves.txt"));
 }
 
+/// Stories of a thief who runs only ordinary commands.
+#[rstest]
+#[case(include_str!("stories/an_admins_thief_invites_a_profile.txt"))]
+#[case(include_str!("stories/a_members_second_device_stays_away.txt"))]
+#[case(include_str!("stories/the_thief_recreates_the_topic_first.txt"))]
+#[case(include_str!("stories/the_thief_leaves_the_topic.txt"))]
+#[case(include_str!("stories/the_thief_deletes_after_the_report.txt"))]
+#[case(include_str!("stories/the_thief_undoes_every_invite.txt"))]
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_the_promise_holds(#[case] story: &str) {
+    let mut acts = lines(story);
+    acts.retain(|line| !line.starts_with("expect "));
+    play(&acts.join("\n"));
+}
+
 /// Stories of files, whose rules are no safeguards.
 #[rstest]
 #[ignore = "slow: cargo xtask test slow"]

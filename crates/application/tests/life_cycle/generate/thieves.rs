@@ -1,7 +1,9 @@
 //! Plans the runs that are about one theft: the owner's laptop is stolen, the thief tries everything, and the family
-//! moves.
+//! moves. In the runs of `members`, another person is robbed.
 //!
 //! No act depends on how the earlier ones ended. One that is no longer possible is refused or skipped.
+
+mod members;
 
 use rand::{Rng as _, SeedableRng as _, rngs::StdRng, seq::IndexedRandom as _};
 
@@ -24,6 +26,16 @@ const MISCHIEF: [(u32, Mischief); 8] = [
     (1, Plan::post_as_thief),
 ];
 
+/// What he does against the checklist and the history, whoever he has robbed.
+const SABOTAGE: [(u32, Mischief); 6] = [
+    (3, Plan::rewrite_history),
+    (1, Plan::set_timer),
+    (2, Plan::remove_since),
+    (1, Plan::leave),
+    (1, Plan::give_all_clear),
+    (1, Plan::report_first),
+];
+
 struct Plan {
     rng: StdRng,
     acts: Vec<String>,
@@ -31,23 +43,38 @@ struct Plan {
     number: u32,
     /// The members beside the owner.
     members: Vec<&'static str>,
-    /// The owner has a phone. Otherwise she restores a backup.
+    /// The victim has a phone. Otherwise she restores a backup.
     has_phone: bool,
+    /// The stolen device, and the one on which the victim goes on.
+    stolen: &'static str,
+    reporter: &'static str,
+    /// The files that the victim has posted.
+    files: Vec<u32>,
     /// The owner is in Ken's club too.
     has_club: bool,
     is_reported: bool,
-    /// The devices that the thief uses. The first has the owner's member key.
+    /// The devices that the thief uses. The first has the victim's member key, if any has.
     thieves: Vec<String>,
 }
 
-/// The script of a seed, if it is one of the three in sixteen that are about one theft.
+/// The script of a seed, if it is about one theft.
 pub(super) fn plan_run(seed: u64) -> Option<Vec<String>> {
-    if !(11..=13).contains(&(seed % 16)) {
+    // `faults.rs` needs the seeds 9 and 10 for runs of the usual kind.
+    let robs_member = seed >= 16 && (9..=10).contains(&(seed % 16));
+    if !robs_member && !(11..=13).contains(&(seed % 16)) {
         return None;
     }
     let mut rng = StdRng::seed_from_u64(seed ^ (1 << 59));
+    let has_phone = rng.random_ratio(2, 5);
     let mut plan = Plan {
-        has_phone: rng.random_ratio(2, 5),
+        has_phone,
+        stolen: "mika.laptop",
+        reporter: if has_phone {
+            "mika.phone"
+        } else {
+            "mika.spare"
+        },
+        files: Vec::new(),
         has_club: rng.random_ratio(1, 3),
         rng,
         acts: Vec::new(),
@@ -56,9 +83,13 @@ pub(super) fn plan_run(seed: u64) -> Option<Vec<String>> {
         is_reported: false,
         thieves: vec!["mika.laptop".to_owned()],
     };
-    plan.found_family(seed % 16 == 13);
-    plan.rob_owner();
-    plan.move_family();
+    if robs_member {
+        plan.rob_member(seed / 16 * 2 + seed % 2);
+    } else {
+        plan.found_family(seed % 16 == 13);
+        plan.rob_owner();
+        plan.move_family();
+    }
     Some(plan.acts)
 }
 
@@ -87,6 +118,7 @@ impl Plan {
         self.maybe(40, "mika.laptop photo family");
         self.write_as("mika.laptop", "family");
         self.write_as("ken.laptop", "family");
+        self.post_files("mika.laptop");
         self.add("settle; sleep 48; mika.laptop backup 1");
     }
 
@@ -99,6 +131,7 @@ impl Plan {
         }
         self.add("mika.laptop stolen");
         self.make_mischief(0, 3);
+        self.make_some(&SABOTAGE, 0, 1);
         self.add(if self.has_phone {
             "mika.phone remove-device laptop"
         } else {
@@ -108,11 +141,12 @@ impl Plan {
         self.add("wait 1");
         self.come_back();
         self.make_mischief(1, 4);
+        self.make_some(&SABOTAGE, 0, 1);
         self.write_as("ken.laptop", "family");
     }
 
     fn move_family(&mut self) {
-        let owner = self.owner();
+        let owner = self.reporter;
         if self.has_club {
             self.maybe(60, format!("ken.laptop confirm club {owner}"));
         }
@@ -149,13 +183,7 @@ impl Plan {
 
     /// The report has put the laptop out. Its member key brings a copy in, or the owner key the laptop itself.
     fn come_back(&mut self) {
-        if self.chance(60)
-            && let Some(copy) = self.take_unused(COPIES.map(|name| format!("mika.{name}")))
-        {
-            let backup = self.next_number();
-            self.add(format!(
-                "mika.laptop backup {backup}; {copy} restore {backup}"
-            ));
+        if self.chance(60) && self.restore_copy().is_some() {
             self.thieves.swap_remove(0);
         } else {
             self.add("mika.laptop export-owner family; mika.laptop import-owner family");
@@ -163,8 +191,12 @@ impl Plan {
     }
 
     fn make_mischief(&mut self, least: usize, most: usize) {
+        self.make_some(&MISCHIEF, least, most);
+    }
+
+    fn make_some(&mut self, kinds: &[(u32, Mischief)], least: usize, most: usize) {
         for _ in 0..self.rng.random_range(least..=most) {
-            let chosen = MISCHIEF.choose_weighted(&mut self.rng, |(weight, _)| *weight);
+            let chosen = kinds.choose_weighted(&mut self.rng, |(weight, _)| *weight);
             chosen.expect("there are choices").1(self);
         }
     }
@@ -213,25 +245,86 @@ impl Plan {
     }
 
     fn copy_laptop(&mut self) {
-        let Some(copy) = self.take_unused(COPIES.map(|name| format!("mika.{name}"))) else {
-            return;
-        };
         if self.chance(50) {
-            let backup = self.next_number();
-            self.add(format!(
-                "mika.laptop backup {backup}; {copy} restore {backup}"
-            ));
-        } else {
+            self.restore_copy();
+        } else if let Some(copy) = self.take_copy() {
             let kind = self.pick(&["full", "limited"]);
-            let name = copy.trim_start_matches("mika.");
-            self.add(format!("mika.laptop pair {name} {kind}"));
+            self.add(format!("{} pair {} {kind}", self.stolen, name_of(&copy)));
         }
+    }
+
+    /// He restores a backup of the stolen device, and returns the copy.
+    fn restore_copy(&mut self) -> Option<String> {
+        let copy = self.take_copy()?;
+        let backup = self.next_number();
+        self.add(format!(
+            "{} backup {backup}; {copy} restore {backup}",
+            self.stolen
+        ));
+        Some(copy)
+    }
+
+    fn take_copy(&mut self) -> Option<String> {
+        let victim = self.victim();
+        self.take_unused(COPIES.map(|name| format!("{victim}.{name}")))
+    }
+
+    /// The victim's device and Oma each post a file.
+    fn post_files(&mut self, device: &str) {
+        let hers = self.next_number();
+        let omas = self.next_number();
+        self.files.push(hers);
+        self.add(format!(
+            "{device} attach family {hers} small; oma.laptop attach family {omas} small"
+        ));
+    }
+
+    /// He deletes or edits a post of the victim, at any clock.
+    fn rewrite_history(&mut self) {
+        let thief = self.thief();
+        let file = self.pick(&self.files.clone());
+        let offset = self.pick(&OFFSETS);
+        let verb = self.pick(&["delete", "delete", "edit"]);
+        self.add(format!(
+            "{thief} stay family; {thief} clock {offset:+}; {thief} {verb} {file}"
+        ));
+    }
+
+    fn set_timer(&mut self) {
+        let thief = self.thief();
+        self.add(format!("{thief} stay family; {thief} timer family 7"));
+    }
+
+    /// If he undoes all of the owner's invites, nobody else has ever come in.
+    fn remove_since(&mut self) {
+        let thief = self.thief();
+        let person = self.pick(&["mika", "mika", "oma"]);
+        self.add(format!("{thief} remove-since family {person}"));
+    }
+
+    fn leave(&mut self) {
+        let thief = self.thief();
+        self.add(format!("{thief} leave family"));
+    }
+
+    fn give_all_clear(&mut self) {
+        let thief = self.thief();
+        self.add(format!("{thief} all-clear family"));
+    }
+
+    /// He calls the victim's other device lost.
+    fn report_first(&mut self) {
+        self.add(format!(
+            "{} remove-device {}",
+            self.stolen,
+            name_of(self.reporter)
+        ));
     }
 
     fn administer(&mut self) {
         let thief = self.thief();
         let member = self.pick(&self.members.clone());
-        let owners_device = self.owner().trim_start_matches("mika.");
+        let owners_device = name_of(self.reporter);
         let kind = self.rng.random_range(0..5);
         self.add(match kind {
             0 => format!("{thief} remove family {member}"),
@@ -251,10 +344,6 @@ impl Plan {
 
     /// Members get his notice and his invite. They compare the words, and may stay.
     fn pretend_to_recreate(&mut self) {
-        // Until the report, the owner's phone takes his move for her own.
-        if self.has_phone && !self.is_reported {
-            return;
-        }
         let thief = self.thief();
         self.add(format!("{thief} remake family {FAKE_TOPIC}"));
         self.maybe(50, format!("{thief} invite-person {FAKE_TOPIC} ken"));
@@ -281,13 +370,8 @@ impl Plan {
         self.add(format!("{device} {verb} {topic} {key}"));
     }
 
-    /// The device on which the owner goes on.
-    fn owner(&self) -> &'static str {
-        if self.has_phone {
-            "mika.phone"
-        } else {
-            "mika.spare"
-        }
+    fn victim(&self) -> &'static str {
+        self.stolen.split_once('.').expect("it is a device").0
     }
 
     fn thief(&mut self) -> String {
@@ -328,4 +412,9 @@ impl Plan {
     fn chance(&mut self, percent: u32) -> bool {
         self.rng.random_ratio(percent, 100)
     }
+}
+
+/// The name of a device without its person.
+fn name_of(device: &str) -> &str {
+    device.split_once('.').expect("it is a device").1
 }

@@ -131,6 +131,13 @@ impl Model {
         self.replace_keys(by, topic, person, None, is_complete);
     }
 
+    /// The removal also undoes the person's invites, so anybody may be out.
+    pub fn remove_since(&mut self, by: Device, topic: Topic, person: Person) {
+        self.topic(topic).is_taken |= self.devices[&by].owner_keys.contains(topic);
+        self.doubt_topic(topic);
+        self.remove(by, topic, person, false);
+    }
+
     /// `asker` has the new key.
     pub fn confirm(&mut self, by: Device, topic: Topic, asker: Device, is_complete: bool) {
         self.replace_keys(by, topic, asker.person, Some(asker), is_complete);

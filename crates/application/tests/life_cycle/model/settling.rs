@@ -35,7 +35,9 @@ impl Model {
     fn settle_circles(&mut self) {
         let before = self.devices.clone();
         for (device, state) in &mut self.devices {
-            if self.away.contains(device.person) && !state.is_stolen {
+            if (self.away.contains(device.person) || self.absent.contains(device))
+                && !state.is_stolen
+            {
                 continue;
             }
             if state.sponsor.take().is_some() {

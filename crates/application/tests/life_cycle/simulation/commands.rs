@@ -107,8 +107,11 @@ impl Simulation {
             Command::Fetch(file)
             | Command::Keep(file)
             | Command::Delete(file)
+            | Command::Edit(file)
             | Command::Forget(file) => self.numbered_files.contains_key(&file),
-            Command::Talk(person) | Command::Remove(_, person) => person != device.person,
+            Command::Talk(person)
+            | Command::Remove(_, person)
+            | Command::RemoveSince(_, person) => person != device.person,
             Command::Confirm(_, asker) => {
                 let has_phoned = self.shifts.words.keys().any(|(one, _)| *one == asker);
                 asker.person != device.person && (self.world.client(asker).is_some() || has_phoned)
@@ -488,6 +491,10 @@ impl Simulation {
                 return Ok(Answer::Event(event));
             }
             Command::Delete(number) => self.delete_file(device, client, number).await?,
+            Command::Edit(number) => {
+                let file = self.file(number);
+                client.edit(by_id(file.topic), file.event, "edited").await?;
+            }
             Command::Forget(number) => {
                 let file = self.file(number);
                 self.give_up_files(device, |one| one.id == file.id);
@@ -524,6 +531,12 @@ impl Simulation {
                 client
                     .remove_member(id(topic), self.world.authors[person], None)
                     .await?;
+            }
+            Command::RemoveSince(topic, person) => {
+                let log = self.disks[&device].logs.get(&self.ids[topic]);
+                let first = log.and_then(|log| log.first()).copied();
+                let author = self.world.authors[person];
+                client.remove_member(id(topic), author, first).await?;
             }
             Command::Leave(topic) if mode == Mode::Browser => {
                 let topic = id(topic);
@@ -589,6 +602,7 @@ impl Simulation {
         // A thief whose clock is behind lets people in by invites that have ended.
         let earliest = self.world.earliest_minutes();
         self.record_wrong_words(by, command);
+        self.follow_promise(by, command).await;
         match (command, answer) {
             (Command::Create(topic), Some(Answer::Topic(id))) => {
                 self.record_topic(by, topic, id).await;
@@ -652,6 +666,7 @@ impl Simulation {
             (Command::Remove(topic, person), _) => {
                 self.model.remove(by, topic, person, is_complete)
             }
+            (Command::RemoveSince(topic, person), _) => self.model.remove_since(by, topic, person),
             (Command::Leave(topic), _) => {
                 self.moves.left.insert((by.person, self.ids[topic]));
                 self.model.leave(by, topic, is_complete);
@@ -803,6 +818,7 @@ fn topic_of(command: Command) -> Option<Topic> {
         | Command::Read(Destination::Topic(topic))
         | Command::Admin(topic, _)
         | Command::Remove(topic, _)
+        | Command::RemoveSince(topic, _)
         | Command::Leave(topic)
         | Command::Erase(topic)
         | Command::ExportOwner(topic)
@@ -819,6 +835,7 @@ fn person_of(command: Command) -> Option<Person> {
         | Command::LeaveTalk(person)
         | Command::Admin(_, person)
         | Command::Remove(_, person)
+        | Command::RemoveSince(_, person)
         | Command::Skip(_, person)
         | Command::InvitePerson(_, person) => Some(person),
         _ => None,

@@ -10,7 +10,7 @@ const PROBE_STEP: Duration = Duration::from_secs(15);
 const PROBE_STEPS: u32 = 8;
 
 impl Simulation {
-    /// Invariants 1, 2, 3, 8 to 10, 12, 18, 23, 25 to 27, 36 to 39 and 42, which hold after every act.
+    /// Invariants 1, 2, 3, 8 to 10, 12, 18, 23, 25 to 27, 36 to 39, 42, 43, 45 and 46, which hold after every act.
     pub(super) async fn check_disks(&mut self) -> Checked {
         self.check_files_exist()?;
         self.record_copies();
@@ -27,6 +27,7 @@ impl Simulation {
             self.record_arrivals(device, &before, &disk);
             self.record_joins(device, &before, &disk);
             self.record_notices(device, &disk);
+            self.record_hidden_posts(device, &before, &disk);
             earlier.insert(device, before);
             let statements = disk.logs.values().flatten();
             self.received
@@ -35,6 +36,7 @@ impl Simulation {
         }
         self.disks_read_at = Instant::now();
         self.check_recreated_topics()?;
+        self.check_promise()?;
         for &device in &devices {
             self.follow_returns(device)?;
             self.check_new_files_were_given(device, &earlier)?;

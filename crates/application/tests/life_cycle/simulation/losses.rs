@@ -10,6 +10,7 @@ const UNHEARD_MINUTES: u64 = 30 * 24 * 60;
 impl Simulation {
     pub(super) fn record_removal(&mut self, by: Device, lost: Device, is_complete: bool) {
         self.model.remove_device(by, lost, is_complete);
+        self.record_loss_report(by, lost);
         self.removed_at.entry(lost).or_insert(self.world.minutes());
         let tickets = self.tickets.keys().copied();
         self.earlier_tickets
@@ -25,12 +26,15 @@ impl Simulation {
             return Ok(());
         }
         let mut lines = self.checklist(device).await.lines;
+        self.check_abandoned_topics_have_lines(device, &lines)?;
         lines.retain(|line| !line.is_open());
         if !lines.is_empty() {
             finish_writes().await;
             self.check_disks().await?;
         }
         for line in &lines {
+            self.record_tick(device, line);
+            self.check_promise()?;
             for lost in &self.model.devices[&device].has_removed {
                 self.check_tick(device, line, *lost)?;
                 self.check_no_invite_is_open(device, line.topic_id, *lost)?;

@@ -232,6 +232,7 @@ impl Simulation {
         let query = ReadQuery::newest(by_id(self.ids[new]), PAGE_POSTS_MAX);
         let shown = client.read(query).await.expect("it is in").posts;
         let shown = BTreeSet::from_iter(shown.iter().map(|post| post.event.id()));
+        self.check_hidden_posts_are_shown(device, (old, new), &shown)?;
         for (post, _) in self.disks[&device].live_posts(self.ids[old]) {
             ensure!(
                 22,

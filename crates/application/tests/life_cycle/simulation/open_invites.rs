@@ -79,22 +79,20 @@ impl Simulation {
         Ok(())
     }
 
-    /// Whether one of the newcomers of a line is a thief, under his own name or a stolen one.
-    pub(super) fn names_thief(&self, line: &ChecklistLine) -> bool {
-        let topic = self.topic_with(line.topic_id);
-        let mut people = line
-            .newcomers
-            .iter()
-            .map(|one| self.world.person_of(one.pubkey));
-        people.any(|person| {
+    /// Whether one of the newcomers of a device's line is a thief, under his own name or a stolen one.
+    pub(super) fn names_thief(&self, device: Device, line: &ChecklistLine) -> bool {
+        let id = line.topic_id;
+        let topic = self.topic_with(id);
+        let roster = self.disks[&device].roster(id, &self.statements);
+        let thieves = self.list_thieves();
+        let stolen =
+            BTreeSet::from_iter(thieves.iter().flat_map(|it| self.disks[it].member_keys(id)));
+        line.newcomers.iter().any(|one| {
+            let person = self.world.person_of(one.pubkey);
+            let mut keys = roster.iter().flat_map(|it| it.keys_of(one.pubkey));
             THIEFS_PROFILES.contains(&person)
                 || topic.is_some_and(|topic| self.model.has_thief_joined(person, topic))
+                    && keys.any(|key| stolen.contains(&key))
         })
-    }
-
-    /// Whether a line names a person together with a thief, so that the user cannot vouch for them.
-    pub(super) fn is_doubtful(&self, line: &ChecklistLine, person: Person) -> bool {
-        let author = self.world.authors[person];
-        self.names_thief(line) && line.newcomers.iter().any(|one| one.pubkey == author)
     }
 }

@@ -5,10 +5,10 @@ use kukuri_application::views::{ChecklistLine, Cure, RemadeView, Replacement};
 use super::{shifts::Errand, *};
 use crate::acts::{NAMES, PEOPLE, TOPICS};
 
-const ROUNDS: usize = 4;
+const ROUNDS: usize = 5;
 
 /// A request to somebody who is away, and their answer, each wait for a turn.
-const ROUNDS_IN_SHIFTS: usize = 6;
+const ROUNDS_IN_SHIFTS: usize = 7;
 
 /// What a person's main device showed at the end of their last turn.
 struct Ending {
@@ -157,11 +157,15 @@ impl Simulation {
             } else {
                 Limit::NobodyToCarry
             };
-            let mut witnesses = self.fellows(speaker, id);
-            witnesses.retain(|one| !self.is_doubtful(line, one.person));
-            witnesses.is_empty().then_some(limit)
+            self.fellows(speaker, id).is_empty().then_some(limit)
         };
         match line.cure {
+            // Nobody can remove his profile, or he has come in under the name of another member.
+            Cure::KeepRunning if self.names_thief(device, line) => {
+                let mut profiles = self.named_profiles(line).into_iter();
+                let is_removable = profiles.any(|one| self.remover_of(one, device, id).is_some());
+                (!is_removable).then_some(Limit::NobodyToRemove)
+            }
             Cure::KeepRunning if line.open_invites.is_some() => match self.revoker(device, id) {
                 Some(_) => None,
                 None if absent.iter().any(|one| self.can_revoke(*one, id)) => {
@@ -174,7 +178,10 @@ impl Simulation {
             {
                 // A device that is out can still return with the owner key.
                 None if self.disks[&device].has_owner_key(id) => limit_of_hearing(device),
-                None if absent.iter().any(|one| self.can_remove(*one, device, id)) => {
+                None if absent
+                    .iter()
+                    .any(|one| self.can_remove(*one, device.person, id)) =>
+                {
                     Some(Limit::NobodyToCarry)
                 }
                 None => Some(Limit::NobodyToRemove),
@@ -304,8 +311,13 @@ impl Simulation {
 
     async fn follow_checklist(&mut self, device: Device) -> Checked {
         self.pair_again(device).await?;
-        for (at, line) in self.lines(device).await {
-            self.phone_newcomers(at, &line).await?;
+        // Another device of the person may have reported the theft.
+        for at in self.present_devices() {
+            if at.person == device.person {
+                for line in self.checklist(at).await.lines {
+                    self.phone_newcomers(at, &line).await?;
+                }
+            }
         }
         let mut lines = self.lines(device).await;
         lines.retain(|(_, line)| line.is_open());
@@ -317,16 +329,40 @@ impl Simulation {
         Ok(())
     }
 
-    /// The user gives the all-clear, unless one of them is a thief.
+    /// The user has an admin remove the thief's profiles, and gives the all-clear if nobody else is a thief.
     async fn phone_newcomers(&mut self, device: Device, line: &ChecklistLine) -> Checked {
-        let Some(first) = line.newcomers.first().filter(|_| !self.names_thief(line)) else {
-            return Ok(());
-        };
-        let destination = self.topic_with(line.topic_id);
-        let destination = destination.unwrap_or_else(|| self.world.person_of(first.pubkey));
-        self.step(format!("{device} all-clear {destination}"))
-            .await
-            .map(drop)
+        let id = line.topic_id;
+        for profile in self.named_profiles(line) {
+            if let Some((admin, topic)) = self
+                .remover_of(profile, device, id)
+                .zip(self.topic_with(id))
+            {
+                self.step(format!("{admin} remove {topic} {profile}"))
+                    .await?;
+            }
+        }
+        if let Some(code) = line
+            .all_clear
+            .as_ref()
+            .filter(|_| !self.names_thief(device, line))
+        {
+            // The act `all-clear` cannot name a talk that is no longer the live one.
+            let client = self.world.start(device).await;
+            let cleared = client.give_all_clear(by_id(id), code).await;
+            let title = self.title(id);
+            self.trace
+                .push(format!("#   {device} all-clear {title}  # {cleared:?}"));
+        }
+        Ok(())
+    }
+
+    /// The thief's own profiles among the people whom a line names.
+    fn named_profiles(&self, line: &ChecklistLine) -> Vec<Person> {
+        let people = line
+            .newcomers
+            .iter()
+            .map(|one| self.world.person_of(one.pubkey));
+        people.filter(|one| THIEFS_PROFILES.contains(one)).collect()
     }
 
     async fn cure(&mut self, device: Device, line: ChecklistLine) -> Checked {
@@ -560,8 +596,13 @@ impl Simulation {
     /// A member who can remove the keys of the device's person: one in reach, or else one whom those meet in
     /// the other turn.
     fn remover(&self, device: Device, id: TopicId) -> Option<Device> {
+        self.remover_of(device.person, device, id)
+    }
+
+    /// A member whom the user of a device can ask to remove a person.
+    fn remover_of(&self, person: Person, device: Device, id: TopicId) -> Option<Device> {
         let mut members = self.list_askable(device, id).into_iter();
-        members.find(|member| self.can_remove(*member, device, id))
+        members.find(|member| self.can_remove(*member, person, id))
     }
 
     /// The members whom the user of a device can ask. A limited device sends its user to a full one, even if it has
@@ -589,12 +630,11 @@ impl Simulation {
         disk.has_owner_key(id) || disk.member_keys(id).any(|key| roster.is_admin(key))
     }
 
-    /// Whether a member can remove the keys of the device's person: with the owner key, or as an admin if
-    /// that person is none.
-    fn can_remove(&self, member: Device, device: Device, id: TopicId) -> bool {
+    /// Whether a member can remove the keys of a person: with the owner key, or as an admin if that person is none.
+    fn can_remove(&self, member: Device, person: Person, id: TopicId) -> bool {
         let disk = &self.disks[&member];
         let roster = disk.roster(id, &self.statements).expect("it is a member");
-        let mut keys = roster.keys_of(self.world.authors[device.person]);
+        let mut keys = roster.keys_of(self.world.authors[person]);
         let is_admin = keys.any(|key| roster.state.members[&key].is_admin);
         let has_admin_key = disk.member_keys(id).any(|key| roster.is_admin(key));
         disk.has_owner_key(id) || (has_admin_key && !is_admin)
