@@ -68,8 +68,8 @@ pub use browsers::{
     PushObservation, PushOutcome, SiteObservation, WebObservation, WebReach,
 };
 pub use checklist::{
-    ChecklistLine, ChecklistView, Cure, DisputeView, LineState, OpenInvites, PairedLinesView,
-    RemovedDeviceView, StillInView,
+    ChecklistLine, ChecklistView, Cure, DisputeView, LineState, NamedMember, OpenInvites,
+    PairedLinesView, RemovedDeviceView, RenewedTalkView, StillInView,
 };
 pub use checks::{CheckName, CheckResult, CheckView, ChecksView};
 pub use community::{
@@ -103,8 +103,8 @@ pub use mailbox::{
 };
 pub use members::{
     Access, DeviceView, HeardView, InviteView, LogEntryView, LogView, LogWhat, MemberChange,
-    MemberView, MemberWarning, MembersView, OwnedTopicView, RemovalView, Role, TicketPreview,
-    TicketView,
+    MemberView, MemberWarning, MembersView, OwnedTopicView, RecreatedTopic, RemovalView, Role,
+    TicketPreview, TicketView,
 };
 pub use moves::{MoveOfferView, MoveState, ReplacedView, ReplacesView, UnconfirmedMessage};
 pub use new_keys::{JoinedView, KeyRequestView, RemadeView, Replacement};

@@ -78,8 +78,8 @@ pub use members::{
     progress,
 };
 pub use moves::{
-    follower_warning, forward_later, forwarded, left_behind, move_later, move_offer, moved,
-    moved_back, replaced, stayed,
+    follower_warning, forward_later, forwarded, join_and_move, left_behind, move_later, move_offer,
+    moved, moved_back, moves_when_offered, replaced, stayed,
 };
 pub use new_keys::{key_request, remade};
 pub use people::person;

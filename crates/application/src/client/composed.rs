@@ -24,8 +24,8 @@ use crate::{
     Code, Failure,
     use_cases::{context::safety_words, topics::links::parse_link},
     views::{
-        Availability, LinkPreview, OwnedTopicView, PostView, RequestView, Role, Standing,
-        TicketPreview, TopicEvent,
+        Availability, LinkPreview, OwnedTopicView, PostView, RecreatedTopic, ReplacedView,
+        RequestView, Role, Standing, TicketPreview, TopicEvent,
     },
 };
 
@@ -156,7 +156,18 @@ pub(super) async fn preview_ticket(client: &Client, text: &str) -> Result<Ticket
     // Allow loopback addresses here. Whether the invite may name this machine is checked when it is accepted.
     let ticket = Ticket::parse(text, true)?;
     let words = safety_words::derive(ticket.group, ticket.secret.key()).await?;
+    let mut recreated = client.topics().await?;
+    recreated.retain(|old| {
+        let by_inviter = |it: &ReplacedView| it.by.pubkey == ticket.inviter && !it.has_moved;
+        old.id != ticket.group.local_id() && old.replaced.as_deref().is_some_and(by_inviter)
+    });
+    // The new topic usually has the old one's name.
+    recreated.sort_by_key(|old| old.name != ticket.name);
     Ok(TicketPreview {
+        replaces: recreated.into_iter().next().map(|old| RecreatedTopic {
+            topic: old.name,
+            topic_id: old.id,
+        }),
         inviter: client.profile_of(ticket.inviter).await?.author,
         topic: ticket.name,
         once: ticket.once,

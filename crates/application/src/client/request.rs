@@ -473,13 +473,29 @@ requests! {
     "topic.members" [Window, Browser] TopicMembers { topic: TopicRef } -> MembersView,
     pub fn members = local.list_members(&topic);
 
-    /// Dismisses the warning with this `code` on all devices. It is about two devices that removed each other, or about
-    /// people who joined after a theft and whom the thief may have invited. A later case causes a new warning.
+    /// Dismisses the warning with this `code`. If two devices removed each other, that holds on all of the user's
+    /// devices. For the people whom a line of the checklist names, it holds on this one. A later case warns again.
     ///
     /// # Errors
     /// [`Code::NotFound`] if the warning has ended or changed; [`Code::NotJoined`], [`Code::NoNode`].
     "topic.all_clear" [Window, Browser] TopicAllClear { topic: TopicRef, code: String } -> (),
     pub fn give_all_clear = local.node()?.give_all_clear(&topic, &code);
+
+    /// Ends the topic's line of the checklist, if it waits only for devices or the topic was left. The devices that
+    /// have not heard of the theft may still serve the thief.
+    ///
+    /// # Errors
+    /// [`Code::Refused`] if the topic has no such line; [`Code::NotJoined`], [`Code::NoNode`].
+    "topic.end_line" [Window] TopicEndLine { topic: TopicRef } -> (),
+    pub fn end_line = local.node()?.end_line(&topic);
+
+    /// Moves from the topic `old` to the accepted `topic` as soon as that offers to replace it, also after a restart.
+    /// Call it only if the user has compared the invite's safety words by voice, and has said yes to the move.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::NoNode`].
+    "topic.agree_to_move" [Window, Browser] TopicAgreeToMove { topic: TopicRef, old: TopicRef } -> (),
+    pub fn agree_to_move = local.node()?.agree_to_move(&topic, &old);
 
     /// Removes somebody from a private topic and closes all its invites. The others get a new secret. With `since`,
     /// what they did as an admin after the statement that has this id is void.

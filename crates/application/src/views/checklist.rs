@@ -22,7 +22,14 @@ pub struct ChecklistView {
     pub lines: Vec<ChecklistLine>,
     /// The senders of unanswered requests, such as for a direct message, that a stolen device could still accept.
     pub open_requests: Vec<AuthorId>,
-    /// The open lines of paired devices, for topics that have no line here.
+    /// The direct messages that were begun anew after a theft, and that the other person has yet to accept.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(
+        feature = "typescript",
+        ts(as = "Option<Vec<RenewedTalkView>>", optional)
+    )]
+    pub renewed_talks: Vec<RenewedTalkView>,
+    /// The open lines of paired devices, for topics that only they know.
     #[serde(default)]
     pub elsewhere: Vec<PairedLinesView>,
     /// The devices that another person has removed from one topic, but that still have access to another.
@@ -62,6 +69,16 @@ impl ChecklistView {
         let elsewhere = self.elsewhere.iter().flat_map(|device| &device.lines);
         self.lines.iter().chain(elsewhere)
     }
+}
+
+/// A direct message that replaces one whose keys a thief has.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct RenewedTalkView {
+    /// The other person, who asks the user for the words before they accept.
+    pub with: AuthorView,
+    /// The five safety words of the request.
+    pub words: String,
 }
 
 /// The open lines of a paired device. The steps are taken on that device.
@@ -137,10 +154,11 @@ pub struct ChecklistLine {
     pub topic_id: TopicId,
     /// The most urgent step for any removed device.
     pub cure: Cure,
-    /// The other members whose devices have confirmed that they know of the removal.
+    /// The other members who have confirmed that they know of the removal: after a theft, with all their devices.
     #[serde(default)]
     pub heard: Vec<AuthorView>,
-    /// The members who have not confirmed the removal, and may still serve the device. Empty once it is 30 days old.
+    /// The members who have not confirmed the removal, and may still serve the device. After a theft, it has everybody
+    /// with such a device, also the user. For a wiped device, it is empty once the removal is 30 days old.
     #[serde(default)]
     pub unheard: Vec<AuthorView>,
     /// Whether nobody has answered for 30 days. The line stays open, but no longer causes a warning.
@@ -150,16 +168,21 @@ pub struct ChecklistLine {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub replacement: Option<Replacement>,
-    /// The usable invites that the thief may have read, if nothing else is left to do. The cure is then `keep_running`,
+    /// The unrevoked invites that the thief may have read, if nothing else is left to do. The cure is then `keep_running`,
     /// because older front ends know no cure for this.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub open_invites: Option<OpenInvites>,
-    /// The members who joined by such an invite, and whom this device did not know when the theft was reported. Any of
-    /// them may be the thief, so they do not count as having heard.
+    /// The other people who came in during the 30 days before the theft was reported, or since. Any of them may be the
+    /// thief, so the line is open until they are removed or have the all-clear. If no other step is left, the cure is
+    /// `keep_running`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<AuthorView>>", optional))]
     pub newcomers: Vec<AuthorView>,
+    /// The same people, each with the person who invited them. Only this device's own lines have it.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<NamedMember>>", optional))]
+    pub named: Vec<NamedMember>,
     /// The code with which `topic.all_clear` declares all those newcomers genuine. Only this device's own lines have
     /// it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -169,9 +192,32 @@ pub struct ChecklistLine {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub has_mailbox: bool,
+    /// Whether the topic was left in the 30 days before the theft was reported, perhaps by the thief. This device
+    /// cannot see who is in it, so the line is open until the user ends it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_left: bool,
+    /// Whether `topic.end_line` can end the line: it waits only for devices, or its topic was left.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub can_end: bool,
+    /// Whether the user has ended the line, although the people in `unheard` had not confirmed the removal.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_ended: bool,
 }
 
-/// The invites of a topic that were made before a theft, and can still be used.
+/// Somebody who came in around the time of a theft, and whom the user has to check.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct NamedMember {
+    /// Who. Anybody can choose any name, so show the start of the key too.
+    pub person: AuthorView,
+    /// Whose invite they used. A thief invites in his victim's name. `None` if they came in by the owner key.
+    pub invited_by: Option<AuthorView>,
+}
+
+/// The invites of a topic that a thief may have read, and that are not revoked. They may have ended or been used.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct OpenInvites {
@@ -196,14 +242,19 @@ impl ChecklistLine {
             replacement: None,
             open_invites: None,
             newcomers: Vec::new(),
+            named: Vec::new(),
             all_clear: None,
             has_mailbox: false,
+            is_left: false,
+            can_end: false,
+            is_ended: false,
         }
     }
 
     /// Returns how the line's box is ticked.
     pub fn state(&self) -> LineState {
         match self.cure {
+            Cure::ShutOut if self.is_ended => LineState::Done,
             Cure::ShutOut if self.unheard.is_empty() && self.newcomers.is_empty() => {
                 LineState::Done
             }
@@ -223,9 +274,9 @@ impl ChecklistLine {
 pub enum LineState {
     /// `[ ]`: a step is left, or nobody has heard.
     Open,
-    /// `[~]`: some members have heard and others have not, or somebody has joined who may be the thief.
+    /// `[~]`: some devices have heard and others have not.
     Partly,
-    /// `[x]`: the removed devices are shut out.
+    /// `[x]`: the removed devices are shut out, or the user has ended the line.
     Done,
 }
 
@@ -251,7 +302,8 @@ pub enum Cure {
     /// No key on this device can remove the lost one. Remove it on a full device, ask an admin to, or begin a new
     /// direct message.
     UseFullDevice,
-    /// The lost device is removed here, but no other member has confirmed that yet. Keep the node running.
+    /// The lost device is removed here. Check the line's `newcomers`, or have its `open_invites` revoked. If it has
+    /// neither, no other member has confirmed the removal yet: keep the node running.
     KeepRunning,
     /// The lost device can neither read nor return through the members who have heard of its removal.
     ShutOut,

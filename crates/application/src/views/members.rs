@@ -187,6 +187,21 @@ pub struct TicketPreview {
     pub expires_at: Option<UnixMs>,
     /// The five safety words, to compare by voice. The inviter sees the same ones if nobody has replaced the ticket.
     pub words: String,
+    /// A topic in which the inviter has said that they recreated it. The invite is probably to its replacement, so a
+    /// front end asks once whether to join and to move, and then calls `topic.agree_to_move`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub replaces: Option<RecreatedTopic>,
+}
+
+/// A joined topic whose owner has recreated it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct RecreatedTopic {
+    /// Its name on this device.
+    pub topic: TopicName,
+    /// Its id.
+    pub topic_id: TopicId,
 }
 
 /// A private topic that this person founded, or whose owner key is on this device.

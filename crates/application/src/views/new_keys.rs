@@ -59,6 +59,11 @@ pub struct RemadeView {
     /// Those of the missing whom this device did not know when the theft was reported. The thief may have invited them.
     #[serde(default)]
     pub newcomers: Vec<AuthorView>,
+    /// The people who were members when the theft was reported, and are out of the old topic now. The thief may have
+    /// removed them, or the owner did after her backup. The new topic does not wait for them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<AuthorView>>", optional))]
+    pub removed: Vec<AuthorView>,
     /// The members who have joined, each with the safety words to compare before they move. Only `topic.remake` fills
     /// it.
     #[serde(default)]

@@ -150,7 +150,14 @@ pub enum DeviceCommand {
         "自分のデバイスと、それぞれが読める非公開トピックを一覧にする",
     ))]
     #[command(after_help = LIST_EXAMPLES)]
-    List,
+    List {
+        #[arg(help = pick(
+            "End this topic's line of the checklist, if it waits only for devices or the topic was left",
+            "このトピックのチェックリストの項目を終了する（デバイスの応答だけを待っている項目か、退出済みのトピックの項目）",
+        ))]
+        #[arg(long, value_name = "TOPIC")]
+        end_line: Option<String>,
+    },
     #[command(about = pick(
         "Name this device, or another one of yours",
         "このデバイスか、自分の別のデバイスに名前を付ける",

@@ -44,7 +44,7 @@ pub async fn run(args: &ProfileArgs, command: &DeviceCommand) -> Result<(), Fail
             pairing::add(args, kind, *qr, out.as_deref()).await
         }
         DeviceCommand::Accept { from } => pairing::accept(args, from.as_deref()).await,
-        DeviceCommand::List => list(args).await,
+        DeviceCommand::List { end_line } => list(args, end_line.as_deref()).await,
         DeviceCommand::Rename { name, device } => rename(args, device.as_deref(), name).await,
         DeviceCommand::Remove {
             device,
@@ -114,9 +114,13 @@ async fn ask_kind(is_full: bool, is_limited: bool) -> Result<DeviceKind, Failure
     })
 }
 
-async fn list(args: &ProfileArgs) -> Result<(), Failure> {
+async fn list(args: &ProfileArgs, end_line: Option<&str>) -> Result<(), Failure> {
+    let end_line: Option<TopicRef> = end_line.map(str::parse).transpose()?;
     with_node(args, async |access, console| {
         let client = access.client();
+        if let Some(topic) = &end_line {
+            client.end_line(topic).await?;
+        }
         let own = client.own_devices().await?;
         console.answer(&own, |own| render::own_devices(own, client.now()))
     })

@@ -11,7 +11,7 @@ use std::{path::Path, time::Duration};
 
 use kukuri_application::{
     catalogue::{Words, causes::Cause, problems::MemberRemedy},
-    views::{AuthorView, MemberWarning, Standing, TopicEvent, TopicView},
+    views::{AuthorView, MemberWarning, RecreatedTopic, Standing, TopicEvent, TopicView},
 };
 use kukuri_domain::{
     AuthorId, EventId, EventRef, TopicName, TopicRef, roster::Ticket, topic::Visibility, words,
@@ -27,6 +27,7 @@ use kukuri_terminal::{
     render, text,
 };
 use kukuri_wiring::{Access, Need, secret_file::KeyFile, user_file};
+use moves::Consent;
 use secrets::{read_owner_key, read_ticket};
 use serde_json::json;
 use tokio::time::{Instant, timeout_at};
@@ -134,7 +135,7 @@ pub(super) async fn accept(
     let ticket = Ticket::parse(&text, true)?;
     with_node(args, async |access, console| {
         let client = access.client();
-        confirm(client, &text, options.yes).await?;
+        let agreed_old = confirm(client, &text, options.yes).await?;
         let id = TopicRef::IdPrefix(ticket.group.local_id().to_string());
         let known = client.topic(&id).await;
         let was_in = known
@@ -158,6 +159,22 @@ pub(super) async fn accept(
         if is_new && !view.as_ref().is_ok_and(|view| view.replaces.is_some()) {
             remark_on_number(console, &asked, &topic);
         }
+        let offered_old = view.as_ref().ok().and_then(|view| view.replaces.as_ref());
+        if let Some(old) = agreed_old.as_ref().filter(|_| offered_old.is_none()) {
+            let from = TopicRef::IdPrefix(old.topic_id.to_string());
+            client.agree_to_move(&id, from).await?;
+            console.remark(&render::moves_when_offered(&old.topic));
+        }
+        let is_agreed = offered_old
+            .zip(agreed_old)
+            .is_some_and(|(offered, agreed)| offered.topic_id == agreed.topic_id);
+        let consent = if is_agreed {
+            Consent::Given
+        } else if options.yes {
+            Consent::NotAsked
+        } else {
+            Consent::Ask
+        };
         let view = view?;
         if let Some(refusal) = view.standing.and_then(Failure::of_standing) {
             // A topic that the profile had before keeps its posts and keys.
@@ -168,7 +185,7 @@ pub(super) async fn accept(
         }
         let members = client.members(&id).await?.members;
         let own = console.render(client.author());
-        match moves::offer_move(access, console, &view, !options.yes).await? {
+        match moves::offer_move(access, console, &view, consent).await? {
             Some(moved) => console.answer(&moved, |moved| {
                 format!(
                     "{}\n{}",
@@ -182,9 +199,16 @@ pub(super) async fn accept(
     .await
 }
 
-async fn confirm(client: &Client, ticket: &str, is_agreed: bool) -> Result<(), Failure> {
+/// Asks whether to join. Returns the topic from which the user has agreed to move as well.
+///
+/// `--yes` only joins, because scripts run `topic move` after it.
+async fn confirm(
+    client: &Client,
+    ticket: &str,
+    is_agreed: bool,
+) -> Result<Option<RecreatedTopic>, Failure> {
     if is_agreed {
-        return Ok(());
+        return Ok(None);
     }
     if !has_terminal() {
         return Err(Failure::new(
@@ -199,14 +223,14 @@ async fn confirm(client: &Client, ticket: &str, is_agreed: bool) -> Result<(), F
             "招待を信頼できるなら、--yes を付けてください",
         ));
     }
-    let shown = render::ticket(&client.preview_ticket(ticket).await?, client.now());
-    let answer = ask(format!(
-        "{shown}\n{}",
-        say!("Join? [y/N] ", "参加しますか? [y/N] ")
-    ))
-    .await?;
-    if is_yes(&answer) {
-        Ok(())
+    let preview = client.preview_ticket(ticket).await?;
+    let question = match &preview.replaces {
+        Some(old) => render::join_and_move(&preview.inviter, &old.topic),
+        None => say!("Join? [y/N] ", "参加しますか? [y/N] "),
+    };
+    let shown = render::ticket(&preview, client.now());
+    if is_yes(&ask(format!("{shown}\n{question}")).await?) {
+        Ok(preview.replaces)
     } else {
         let message = words!("you did not join", "参加を取りやめました");
         Err(Failure::new(Code::Refused, message))
@@ -335,10 +359,7 @@ pub(super) async fn give_all_clear(
     with_topic(args, topic, async |access, console, topic| {
         access.client().give_all_clear(topic, code).await?;
         console.answer(&json!({ "all_clear": true }), |_| {
-            say!(
-                "the warning has ended, on all your devices",
-                "あなたのすべてのデバイスで、警告を解除しました"
-            )
+            say!("the warning has ended", "警告を解除しました")
         })
     })
     .await

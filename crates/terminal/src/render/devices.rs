@@ -2,7 +2,7 @@
 
 use kukuri_application::views::{
     AuthorView, ChecklistLine, Cure, DeviceKind, DeviceRemovedView, DisputeView, LineState,
-    OpenInvites, OwnDeviceView, OwnDevicesView, StillInView,
+    NamedMember, OpenInvites, OwnDeviceView, OwnDevicesView, StillInView,
 };
 use kukuri_domain::{PeerId, TopicId, UnixMs};
 
@@ -279,6 +279,14 @@ fn checklist(own: &OwnDevicesView) -> Option<String> {
         lines.push(format!("[ ] {step}"));
     }
     lines.extend(list.lines.iter().map(show_line));
+    lines.extend(list.renewed_talks.iter().map(|talk| {
+        say!(
+            "[ ] your direct message with {who} was begun anew. Phone {who} and say: {words}",
+            "[ ] {who} さんとのダイレクトメッセージを始め直しました。{who} さんに電話して、次の照合ワードを伝えてください: {words}",
+            who = person_name(&talk.with),
+            words = super::safety_words(&talk.words)
+        )
+    }));
     for paired in &list.elsewhere {
         lines.push(say!(
             "Only {device} knows these topics. Take the steps on that device:",
@@ -289,8 +297,8 @@ fn checklist(own: &OwnDevicesView) -> Option<String> {
     }
     if lines.len() == 1 && list.is_backed_up != Some(false) {
         lines.push(say!(
-            "Nothing is left to do in your private topics.",
-            "非公開トピックに残っている作業はありません。"
+            "Nothing is left to do on this device. If you reported a theft on another one, follow the checklist there.",
+            "このデバイスに残っている作業はありません。別のデバイスで盗難を報告した場合は、そちらのチェックリストに従ってください。"
         ));
     }
     lines.extend(
@@ -345,6 +353,9 @@ pub fn after_theft() -> String {
 }
 
 fn cure(line: &ChecklistLine) -> String {
+    if line.is_left {
+        return left_topic(line);
+    }
     if let Some(step) = super::new_keys::replacement(line) {
         return step;
     }
@@ -379,6 +390,10 @@ fn cure(line: &ChecklistLine) -> String {
         Cure::UseFullDevice => say!(
             "the device is still in. Remove it on a full device. Without one, ask an admin to remove you, or leave a direct message and start it again",
             "デバイスはまだ入っています。全機能のデバイスで外してください。そのデバイスがなければ、管理者にあなたを外してもらうか、ダイレクトメッセージなら退出して始め直してください"
+        ),
+        Cure::KeepRunning if !line.newcomers.is_empty() => say!(
+            "check who came in lately",
+            "最近参加した人を確かめてください"
         ),
         Cure::KeepRunning if line.unheard.is_empty() => say!(
             "no member has answered yet. If the topic has others, keep your node running: kukuri up",
@@ -415,22 +430,96 @@ fn checklist_line(line: &ChecklistLine, are_wiped: bool) -> String {
             step = step
         );
     }
-    let with_key = |person: &AuthorView| match &person.name {
+    if !line.newcomers.is_empty() {
+        step = format!("{step}\n{}", newcomers(line));
+    }
+    if let Some(code) = &line.all_clear {
+        step = format!("{step}\n    {}", all_clear(line.topic_id, code));
+    }
+    if line.can_end {
+        step = format!("{step}\n    {}", end_line(line));
+    }
+    step
+}
+
+/// The people whom a line names, one below the other.
+fn newcomers(line: &ChecklistLine) -> String {
+    let mut people = Vec::from_iter(line.named.iter().map(named_member));
+    if people.is_empty() {
+        // A paired device, and the node of an earlier release, do not say who invited them.
+        people.extend(line.newcomers.iter().map(name_with_key));
+    }
+    say!(
+        "    These people came in lately, and the thief can choose any name. Ask each by voice for the start of their key, and have an admin remove anybody else:\n      {people}",
+        "    次の人たちは最近参加しました。盗んだ人はどんな名前でも名乗れます。鍵の先頭部分を本人の声で確かめ、確かめられない人は管理者に外してもらってください:\n      {people}",
+        people = people.join("\n      ")
+    )
+}
+
+fn named_member(member: &NamedMember) -> String {
+    let who = name_with_key(&member.person);
+    match &member.invited_by {
+        Some(inviter) => say!(
+            "{who}, invited by {inviter}",
+            "{who}、招待した人: {inviter}",
+            who = who,
+            inviter = name_with_key(inviter)
+        ),
+        None => say!(
+            "{who}, who came in by the owner key",
+            "{who}、所有者の鍵で参加",
+            who = who
+        ),
+    }
+}
+
+/// "oma (3f9a0c1d)"
+pub(super) fn name_with_key(person: &AuthorView) -> String {
+    match &person.name {
         Some(name) => format!("{} ({})", text::one_line(name), person.pubkey.short()),
         None => person.pubkey.short(),
+    }
+}
+
+/// The step for a topic that was left shortly before the theft was reported.
+fn left_topic(line: &ChecklistLine) -> String {
+    let step = match line.cure {
+        Cure::TalkAnew { with } => say!(
+            "Tell the other person to leave it too, and begin a new one: kukuri talk {person}",
+            "相手にも退出してもらい、新しく始めてください: kukuri talk {person}",
+            person = with.npub()
+        ),
+        Cure::FoundAnew => say!(
+            "He has its owner key. Tell the members, and recreate it: kukuri topic recreate id:{id}",
+            "所有者の鍵も盗まれています。メンバーに伝えて、作り直してください: kukuri topic recreate id:{id}",
+            id = line.topic_id.short()
+        ),
+        _ => say!(
+            "Ask an admin to remove you, and anybody whom they do not know",
+            "管理者に、あなたと、心当たりのない人を外してもらってください"
+        ),
     };
-    if !line.newcomers.is_empty() {
-        step = say!(
-            "{step}\n    Came by an invite that the thief may have read, and new to this device: {people}. Ask them by voice, or have them removed",
-            "{step}\n    盗んだ人が読んだおそれのある招待で参加し、このデバイスが知らなかった人がいます: {people}。本人の声で確かめるか、外してもらってください",
-            step = step,
-            people = Vec::from_iter(line.newcomers.iter().map(with_key)).join(", ")
+    say!(
+        "this topic was left shortly before your report, perhaps by the thief, who may still read there. {step}",
+        "このトピックからは、盗難の報告の少し前に退出しています。盗んだ人が退出させ、今も読んでいるおそれがあります。{step}",
+        step = step
+    )
+}
+
+/// The command that ends a line.
+fn end_line(line: &ChecklistLine) -> String {
+    if line.is_left {
+        return say!(
+            "When that is done, or if you left it yourself: kukuri device list --end-line id:{id}",
+            "それが済んだとき、または自分で退出した場合は: kukuri device list --end-line id:{id}",
+            id = line.topic_id.short()
         );
     }
-    match &line.all_clear {
-        Some(code) => format!("{step}\n    {}", all_clear(line.topic_id, code)),
-        None => step,
-    }
+    say!(
+        "A device that has not heard may still serve the thief. To stop waiting all the same: kukuri device list --end-line id:{id}",
+        "まだ伝わっていないデバイスは、盗んだ人にメッセージを渡すおそれがあります。それでも待つのをやめるには: kukuri device list --end-line id:{id}",
+        id = line.topic_id.short()
+    )
 }
 
 fn open_invites(open: &OpenInvites, topic: &str) -> String {
@@ -450,8 +539,8 @@ fn open_invites(open: &OpenInvites, topic: &str) -> String {
         )
     };
     say!(
-        "the thief may have read invites that are still open ({count}). {step}: kukuri topic invites revoke {topic} all",
-        "盗んだ人が読んだかもしれない招待が {count} 件、まだ有効です。{step}: kukuri topic invites revoke {topic} all",
+        "the thief may have read invites that are not revoked ({count}). {step}: kukuri topic invites revoke {topic} all",
+        "盗んだ人が読んだかもしれない招待が {count} 件、まだ取り消されていません。{step}: kukuri topic invites revoke {topic} all",
         count = open.count,
         step = step,
         topic = topic
@@ -462,8 +551,18 @@ fn shut_out(line: &ChecklistLine) -> String {
     let heard = people(&line.heard);
     let unheard = people(&line.unheard);
     match (line.heard.len(), line.unheard.len()) {
+        _ if line.is_ended => say!(
+            "ended by you, without an answer from every device of {unheard}",
+            "あなたが終了しました。{unheard} には、応答のないデバイスがありました",
+            unheard = unheard
+        ),
         // A node of an earlier release names nobody.
-        (0, _) => say!("shut out", "締め出し済み"),
+        (0, 0) => say!("shut out", "締め出し済み"),
+        (0, _) => say!(
+            "not every device of {unheard} has heard",
+            "{unheard} には、まだ伝わっていないデバイスがあります",
+            unheard = unheard
+        ),
         (1, 0) => say!(
             "shut out; {heard} has heard",
             "締め出し済み。{heard} に伝わりました",
@@ -570,6 +669,41 @@ mod tests {
         assert_eq!(
             shown(&["ken"], &["baba"]),
             "[~] #family: shut out for ken; baba has not heard"
+        );
+    }
+
+    #[test]
+    fn a_line_that_names_people_or_was_ended_does_not_say_shut_out() {
+        let person = |n, name: &str| AuthorView {
+            pubkey: kukuri_domain::AuthorId([n; 32]),
+            name: Some(name.to_owned()),
+        };
+        let oma = person(0xab, "oma\u{1b}[2J");
+        let mut line = after_removal(Cure::KeepRunning).checklist.lines.remove(0);
+        line.newcomers = vec![oma.clone()];
+        line.named = vec![NamedMember {
+            person: oma.clone(),
+            invited_by: Some(person(0xcd, "hana")),
+        }];
+        let shown = checklist_line(&line, false);
+        let named = format!("({}), invited by hana", oma.pubkey.short());
+        assert!(shown.starts_with("[ ] #family: check who"), "{shown}");
+        assert!(
+            shown.contains(&named) && !shown.contains('\u{1b}'),
+            "{shown}"
+        );
+
+        let mut line = after_removal(Cure::ShutOut).checklist.lines.remove(0);
+        line.unheard = vec![person(1, "ken")];
+        line.can_end = true;
+        let shown = checklist_line(&line, false);
+        assert!(shown.starts_with("[~] #family: not every device of ken"));
+        assert!(shown.contains("--end-line id:"), "{shown}");
+        line.can_end = false;
+        line.is_ended = true;
+        assert_eq!(
+            checklist_line(&line, false),
+            "[x] #family: ended by you, without an answer from every device of ken"
         );
     }
 

@@ -1,7 +1,10 @@
 //! A private topic that takes the place of another: the warning, the question, and the answers.
 
 use chrono::TimeZone;
-use kukuri_application::views::{MoveOfferView, PostView, TopicView, UnconfirmedMessage};
+use kukuri_application::views::{
+    AuthorView, MoveOfferView, PostView, TopicView, UnconfirmedMessage,
+};
+use kukuri_domain::TopicName;
 
 use super::{
     Render, counted,
@@ -44,8 +47,8 @@ impl<Tz: TimeZone> Render<Tz> {
 /// The mark of a post that a thief may have written or edited.
 pub(super) fn doubtful() -> String {
     say!(
-        "may be the thief's: it came after the theft was reported",
-        "盗難の報告より後に届いたため、盗んだ人が書いたものかもしれません"
+        "may be the thief's: it was edited, or came after the theft was reported",
+        "編集されているか、盗難の報告より後に届いたため、盗んだ人が書いたものかもしれません"
     )
 }
 
@@ -119,7 +122,11 @@ pub fn move_offer(offer: &MoveOfferView) -> String {
         None => what,
     };
     let Some(words) = &offer.words else {
-        return what;
+        return say!(
+            "{what}\nThat was done in your name. Move only if you did it yourself. Otherwise a thief has one of your devices: kukuri device list",
+            "{what}\nこれはあなたの名前で行われました。自分で作り直した場合だけ移動してください。心当たりがなければ、あなたのデバイスが盗まれています: kukuri device list",
+            what = what
+        );
     };
     say!(
         "{what}\nA thief can write as {who} too. Move only if you have heard these safety words from {who}, by voice: {words}",
@@ -127,6 +134,25 @@ pub fn move_offer(offer: &MoveOfferView) -> String {
         what = what,
         who = who,
         words = safety_words(words)
+    )
+}
+
+/// The question of `kukuri topic accept` if the inviter has recreated a topic. It follows the invite's safety words.
+pub fn join_and_move(inviter: &AuthorView, old: &TopicName) -> String {
+    say!(
+        "{who} has recreated #{old}. If this is its new topic, you also move: it gets the name and shows the earlier messages, and the old one stops.\nA thief can write as {who} too. Say yes only if you have heard the safety words from {who}, by voice.\nJoin and move? [y/N] ",
+        "{who} さんが #{old} を作り直しました。これがその新しいトピックなら、参加に続いて移動します。新しいトピックが名前を引き継いで以前のメッセージも表示し、元のトピックは止まります。\n盗んだ人も {who} さんの名前で書けます。照合ワードを {who} さん本人の声で聞いた場合だけ進めてください。\n参加して移動しますか? [y/N] ",
+        who = person_name(inviter),
+        old = old
+    )
+}
+
+/// The remark of `kukuri topic accept` if the user has agreed to a move whose offer has not arrived yet.
+pub fn moves_when_offered(old: &TopicName) -> String {
+    say!(
+        "Your node moves from #{old} as soon as the new topic offers that. Keep it running: kukuri up",
+        "新しいトピックから移動の案内が届きしだい、#{old} から移動します。ノードを動かしておいてください: kukuri up",
+        old = old
     )
 }
 
@@ -207,8 +233,8 @@ pub fn move_later(offer: &MoveOfferView) -> String {
 /// `kukuri topic move`
 pub fn moved(new: &TopicView) -> String {
     say!(
-        "#{topic} is the new topic now, with the earlier messages above. To undo that: kukuri topic move {argument} --undo",
-        "#{topic} は新しいトピックになりました。以前のメッセージはその上に表示されます。取り消すには: kukuri topic move {argument} --undo",
+        "#{topic} is the new topic now, with the earlier messages above. Move on each of your other devices too. To undo that: kukuri topic move {argument} --undo",
+        "#{topic} は新しいトピックになりました。以前のメッセージはその上に表示されます。ほかのデバイスでも、それぞれ移動してください。取り消すには: kukuri topic move {argument} --undo",
         topic = new.name,
         argument = argument(&new.name)
     )

@@ -21,6 +21,21 @@ pub fn key_request(request: &KeyRequestView) -> String {
 
 /// Who has yet to come to the topic that takes the place of `old`, and what to do next.
 pub fn remade(old: &TopicName, remade: &RemadeView) -> String {
+    let progress = progress(old, remade);
+    if remade.removed.is_empty() {
+        return progress;
+    }
+    let people = Vec::from_iter(remade.removed.iter().map(super::devices::name_with_key));
+    say!(
+        "{progress}\n    These were members when you reported the theft, and are out now, perhaps by the thief: {people}. To invite one of them: kukuri topic invite {new}",
+        "{progress}\n    次の人は盗難の報告時にはメンバーでしたが、今は外れています。盗んだ人が外したのかもしれません: {people}。招待するには: kukuri topic invite {new}",
+        progress = progress,
+        people = people.join(", "),
+        new = argument(&remade.topic)
+    )
+}
+
+fn progress(old: &TopicName, remade: &RemadeView) -> String {
     if remade.is_finished {
         return say!(
             "recreated as #{new}, which waits for nobody. The old topic has stopped",

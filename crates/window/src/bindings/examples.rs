@@ -270,13 +270,24 @@ fn devices() -> OwnDevicesView {
                 }),
                 newcomers: vec![author(None)],
                 all_clear: Some("3f3f3f3f3f3f3f3f".to_owned()),
+                named: vec![kukuri_application::views::NamedMember {
+                    person: author(None),
+                    invited_by: Some(author(None)),
+                }],
                 has_mailbox: true,
+                is_left: true,
+                can_end: true,
+                is_ended: true,
                 replacement: Some(kukuri_application::views::Replacement::Phone {
                     people: vec![author(None)],
                     words: "able acorn actor adobe agent".to_owned(),
                 }),
             }],
             open_requests: vec![author(None).pubkey],
+            renewed_talks: vec![kukuri_application::views::RenewedTalkView {
+                with: author(None),
+                words: "able acorn actor adobe agent".to_owned(),
+            }],
             elsewhere: vec![PairedLinesView {
                 peer_id: PeerId([6; 32]),
                 lines: Vec::new(),
@@ -686,6 +697,10 @@ fn claims() -> TicketPreview {
         once: true,
         expires_at: Some(AT),
         words: "one two".to_owned(),
+        replaces: Some(kukuri_application::views::RecreatedTopic {
+            topic: "lobby".parse().expect("a name"),
+            topic_id: TopicId([3; 32]),
+        }),
     }
 }
 

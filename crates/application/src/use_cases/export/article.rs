@@ -21,8 +21,8 @@ pub(super) fn render(locale: &Locale, message: &Message) -> String {
     let mut html = format!("<article class=\"{side}\"{id}><b><bdi>{name}</bdi></b>");
     if message.is_doubtful {
         html += &note(locale.pick(
-            "May be the thief’s: it came after the theft was reported",
-            "盗難の報告より後に届いたため、盗んだ人が書いたものかもしれません",
+            "May be the thief’s: it was edited, or came after the theft was reported",
+            "編集されているか、盗難の報告より後に届いたため、盗んだ人が書いたものかもしれません",
         ));
     }
     html.extend(message.reply_to.iter().map(|it| reference(locale, it)));

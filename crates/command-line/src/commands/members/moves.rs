@@ -67,20 +67,34 @@ pub(super) fn describe(render: &Render<Local>, moved: &TopicView) -> String {
     Vec::from_iter(lines.chain(render.missing_messages(moved))).join("\n")
 }
 
+/// Whether the user of `topic accept` has said yes to a move.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Consent {
+    /// The question whether to join has named this move too.
+    Given,
+    Ask,
+    /// The command asks nothing, and so only joins.
+    NotAsked,
+}
+
 /// Offers the move to a topic that was just joined, if it replaces another. Returns the topic after a move.
 pub(super) async fn offer_move(
     access: &Access,
     console: Console,
     joined: &TopicView,
-    may_ask: bool,
+    consent: Consent,
 ) -> Result<Option<TopicView>, Failure> {
     if move_state(joined) != Some(MoveState::Offered) {
         return Ok(None);
     }
     let topic = TopicRef::from(&joined.named());
     let offer = access.client().move_offer(&topic).await?;
-    console.remark(&render::move_offer(&offer));
-    if may_ask && agrees().await? {
+    if consent != Consent::Given {
+        console.remark(&render::move_offer(&offer));
+    } else if let Some(warning) = render::left_behind(&offer) {
+        console.remark(&warning);
+    }
+    if consent == Consent::Given || consent == Consent::Ask && agrees().await? {
         let forwards = agrees_to_forward(&offer).await?;
         return Ok(Some(carry_out(access, console, &offer, forwards).await?));
     }
