@@ -8,7 +8,7 @@ use kukuri_ports::{QUEUED_MS_LEAST, erasable_until};
 use rusqlite::{Connection, Row, params};
 
 use crate::{
-    convert::{event_id, signed_event, to_column},
+    convert::{event_id, ids_column, signed_event, to_column},
     expiry::{end, has_end},
     kinds::kinds,
     sql,
@@ -98,9 +98,18 @@ const HOLDERS: &str = concat!(
     "WHERE e.id = ?1"
 );
 
-// These two go through the queue, which has the deletions of some minutes.
+// These three go through the queue, which has the deletions of some minutes.
 const DELETERS: &str = "SELECT DISTINCT topic, author FROM erase_queue WHERE NOT is_own";
+const SPARE: &str = "
+    INSERT OR IGNORE INTO spared_deletions (topic, id)
+    SELECT topic, id FROM erase_queue WHERE topic = ?1 AND author = ?2 AND NOT is_own";
 const CANCEL: &str = "DELETE FROM erase_queue WHERE topic = ?1 AND author = ?2 AND NOT is_own";
+
+const SPARED: &str = "
+    SELECT id FROM spared_deletions
+    WHERE topic = ?1 AND id IN (SELECT unhex(wanted.value) FROM json_each(?2) wanted)";
+
+const FORGET_SPARED: &str = "DELETE FROM spared_deletions WHERE topic = ?1 AND id = ?2";
 
 // Goes through the edits of a topic.
 const STRAY_EDITS: &str = concat!(
@@ -127,7 +136,7 @@ const PARTS: &str = concat!("
             WHERE p.id = ?2 AND c.author = p.author AND c.kind = ", kinds!(small_copy), ")");
 
 #[cfg(test)]
-pub(crate) const QUERIES: &[&str] = &[QUEUE, DELETED, EXPIRED, REPLACED, HOLDERS, PARTS];
+pub(crate) const QUERIES: &[&str] = &[QUEUE, DELETED, EXPIRED, REPLACED, HOLDERS, PARTS, SPARED];
 
 /// What a batch is chosen from.
 #[derive(Clone)]
@@ -223,12 +232,25 @@ pub(crate) fn queue(
     is_own: bool,
 ) -> rusqlite::Result<()> {
     let values = params![topic.0, id.0, author.0, to_column(now.0), is_own];
-    sql::execute(conn, QUEUE, values).map(drop)
+    if sql::execute(conn, QUEUE, values)? > 0 {
+        sql::execute(conn, FORGET_SPARED, [topic.0, id.0])?;
+    }
+    Ok(())
 }
 
 /// See `Erasing::cancel_erasing`.
 pub(crate) fn cancel(conn: &Connection, topic: TopicId, author: AuthorId) -> rusqlite::Result<()> {
+    sql::execute(conn, SPARE, [topic.0, author.0])?;
     sql::execute(conn, CANCEL, [topic.0, author.0]).map(drop)
+}
+
+/// See `Erasing::list_spared`.
+pub(crate) fn list_spared(
+    conn: &Connection,
+    topic: TopicId,
+    ids: &[EventId],
+) -> rusqlite::Result<Vec<EventId>> {
+    sql::rows(conn, SPARED, params![topic.0, ids_column(ids)], event_id)
 }
 
 /// See `Erasing::list_deleters`.

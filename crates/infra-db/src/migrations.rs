@@ -26,6 +26,7 @@ mod m0019_word_starts;
 mod m0020_erasing;
 mod m0020_loose_terms;
 mod m0021_own_events_by_time;
+mod m0021_spared_deletions;
 
 use kukuri_ports::StoreError;
 use rusqlite::Connection;
@@ -72,7 +73,9 @@ fn all() -> [M<'static>; 21] {
         M::up_with_hook(m0020_erasing::SQL, |conn| {
             Ok(m0020_loose_terms::queue_earlier(conn)?)
         }),
-        M::up(m0021_own_events_by_time::SQL),
+        M::up_with_hook(m0021_own_events_by_time::SQL, |conn| {
+            Ok(conn.execute_batch(m0021_spared_deletions::SQL)?)
+        }),
     ]
 }
 
@@ -127,6 +130,7 @@ pub(crate) fn migrate(conn: &mut Connection) -> Result<(), StoreError> {
 pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
     // The newest first: an older file lacks a longer start of the list.
     const ADDED: &[&str] = &[
+        m0021_spared_deletions::EMPTY,
         m0021_own_events_by_time::VIEW,
         m0019_word_starts::VIEW,
         m0017_late_and_unsent::TEMPORARY,
@@ -142,19 +146,19 @@ pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
     ];
     let missing = match schema {
         21 => 0,
-        20 => 1,
+        20 => 2,
         // Only a running node reads the arrival numbers of schema 18, and the queue of erasing.
-        17..=19 => 2,
-        16 => 3,
-        15 => 4,
-        14 => 5,
-        13 => 6,
-        12 => 7,
-        10 | 11 => 8,
-        9 => 9,
-        8 => 10,
-        7 => 11,
-        6 => 12,
+        17..=19 => 3,
+        16 => 4,
+        15 => 5,
+        14 => 6,
+        13 => 7,
+        12 => 8,
+        10 | 11 => 9,
+        9 => 10,
+        8 => 11,
+        7 => 12,
+        6 => 13,
         _ => return None,
     };
     Some(&ADDED[..missing])

@@ -75,9 +75,9 @@ pub(crate) fn unused(conn: &Connection, now: i64) -> rusqlite::Result<Vec<FileRe
     Ok(records)
 }
 
-/// Whether a post that has ended keeps this file until it is erased.
+/// Whether a post that has ended, or whose author is shut out, keeps this file until it is erased.
 fn awaits_erasing(conn: &Connection, key: FileKey) -> rusqlite::Result<bool> {
-    for topic in [key.topic]
+    for topic in [key.topic, key.topic.aside()]
         .into_iter()
         .chain(circles::circle_of(conn, key.topic)?)
     {

@@ -46,6 +46,15 @@ impl Erasing for Database {
             .map(drop)
     }
 
+    async fn list_spared(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+    ) -> Result<BTreeSet<EventId>, StoreError> {
+        let spared = self.read(move |conn| erasing::list_spared(conn, topic, &ids));
+        Ok(BTreeSet::from_iter(spared.await?))
+    }
+
     async fn list_stray_edits(
         &self,
         topic: TopicId,

@@ -55,6 +55,7 @@ const TABLES: &[&str] = &[
     "records",
     "shut_out",
     "spared",
+    "spared_deletions",
     "statements",
     "taken_back",
     "topic_events",

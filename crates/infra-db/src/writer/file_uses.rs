@@ -91,7 +91,10 @@ pub(super) fn record(conn: &Connection, fresh: &[&Candidate<'_>]) -> rusqlite::R
     Ok(())
 }
 
-/// Records the files and the photo of a stored event, unless it is deleted or set aside.
+/// Records the files and the photo of a stored event, unless it is deleted.
+///
+/// Of the events that are set aside, only a post is recorded, as if it had ended. Its files then stay, because a thief
+/// may have shut its author out.
 pub(crate) fn insert(
     conn: &Connection,
     topic: TopicId,
@@ -109,13 +112,17 @@ pub(crate) fn insert(
     let (is_aside, is_deleted, has_edits): (bool, bool, bool) = conn
         .prepare_cached(HISTORY)?
         .query_row(values, |row| row.try_into())?;
-    if is_aside || (is_deleted && used_by != UsedBy::Entry) {
+    if (is_aside && used_by != UsedBy::Post) || (is_deleted && used_by != UsedBy::Entry) {
         return Ok(());
     }
     let expires_at = event
         .entry()
         .map_or(event.member().until, |entry| entry.expires_at);
-    let expires_at = expires_at.map(|at| to_column(at.0));
+    let expires_at = if is_aside {
+        Some(0)
+    } else {
+        expires_at.map(|at| to_column(at.0))
+    };
     for (number, file) in (0_i64..).zip(&files) {
         let values = params![
             topic.0,

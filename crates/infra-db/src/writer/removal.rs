@@ -103,6 +103,10 @@ const FORGET_QUEUED: &str = "
     DELETE FROM erase_queue
     WHERE topic = ?1 AND id IN (SELECT unhex(wanted.value) FROM json_each(?2) wanted)";
 
+const FORGET_SPARED: &str = "
+    DELETE FROM spared_deletions
+    WHERE topic = ?1 AND id IN (SELECT unhex(wanted.value) FROM json_each(?2) wanted)";
+
 const FORGET_OWN: &str = "
     DELETE FROM own_events
     WHERE (topic, created_at, ms, id) IN (
@@ -181,6 +185,7 @@ pub(super) const QUERIES: &[&str] = &[
     FORGET_FILE_USES,
     FORGET_PHOTOS,
     FORGET_QUEUED,
+    FORGET_SPARED,
     FORGET_OWN,
     FORGET_RECEIPTS,
     FORGET_AUTHOR_POSTS,
@@ -217,6 +222,7 @@ impl Removal<'_> {
         self.of_topic(FORGET_REACTIONS, &self.ids)?;
         self.of_topic(FORGET_EDITS, &self.ids)?;
         self.of_topic(FORGET_FILE_USES, &self.ids)?;
+        self.of_topic(FORGET_SPARED, &self.ids)?;
         self.of_topic(FORGET_QUEUED, &self.ids)
     }
 

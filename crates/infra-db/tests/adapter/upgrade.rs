@@ -36,6 +36,7 @@ const KNOWN: i64 = 21;
 
 /// Undoes schema 21.
 pub(crate) const AS_IN_SCHEMA_20: &str = "
+    DROP TABLE spared_deletions;
     DROP INDEX own_events_unsent;
     ALTER TABLE own_events RENAME TO own_events_by_time;
     ALTER TABLE receipts RENAME TO receipts_by_time;

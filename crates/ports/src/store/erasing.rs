@@ -53,11 +53,21 @@ pub trait Erasing: Send + Sync {
     async fn list_deleters(&self) -> Result<BTreeSet<(TopicId, AuthorId)>, StoreError>;
 
     /// Takes the events of one of the [deleters](Self::list_deleters) out of the queue. They stay hidden, with their
-    /// text and files, until another deletion names them.
+    /// text and files, until another deletion names them. The store records that it has [spared](Self::list_spared) them.
     ///
     /// # Errors
     /// [`StoreError`]; then nothing has changed.
     async fn cancel_erasing(&self, topic: TopicId, author: AuthorId) -> Result<(), StoreError>;
+
+    /// Those of `ids` that [`cancel_erasing`](Self::cancel_erasing) has spared, and that were not queued again.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn list_spared(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+    ) -> Result<BTreeSet<EventId>, StoreError>;
 
     /// The edits by `author` that no deletion names, although their post is queued or erased.
     ///

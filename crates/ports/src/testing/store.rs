@@ -124,6 +124,8 @@ struct Topic {
     positions: HashMap<EventId, EventOrder>,
     index: index::Index,
     queue: erasing::Queue,
+    /// The deleted events that were taken out of the queue.
+    spared_deletions: BTreeSet<EventId>,
     marks: marks::Marks,
     bookmarks: BTreeMap<EventId, BookmarkRecord>,
     horizon: watch::Sender<UnixMs>,
@@ -211,6 +213,7 @@ impl Topic {
             positions: self.positions.clone(),
             index: self.index.clone(),
             queue: self.queue.clone(),
+            spared_deletions: self.spared_deletions.clone(),
             marks: self.marks.clone(),
             bookmarks: self.bookmarks.clone(),
             horizon: watch::Sender::new(self.horizon()),

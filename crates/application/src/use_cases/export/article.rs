@@ -25,6 +25,12 @@ pub(super) fn render(locale: &Locale, message: &Message) -> String {
             "編集されているか、盗難の報告より後に届いたため、盗んだ人が書いたものかもしれません",
         ));
     }
+    if message.is_deleted {
+        html += &note(locale.pick(
+            "Deleted while a device was lost",
+            "デバイスの紛失中に削除されました",
+        ));
+    }
     html.extend(message.reply_to.iter().map(|it| reference(locale, it)));
     html += &files(locale, &message.files);
     html += &paragraph(&message.text);

@@ -37,6 +37,8 @@ pub(super) struct History<'a> {
     progress: &'a Progress,
     /// The first lines of a direct message that no batch has returned yet, oldest first.
     first_lines: &'a [FirstLine],
+    /// The posts of the present batch that were deleted while a device of their author was lost.
+    spared: BTreeSet<EventId>,
     /// The position at which the next batch begins.
     from: EventOrder,
     pub(super) is_finished: bool,
@@ -56,6 +58,7 @@ impl<'a> History<'a> {
             names,
             progress,
             first_lines: &topic.first_lines,
+            spared: BTreeSet::new(),
             from: EventOrder::before(UnixMs(0)),
             is_finished: false,
         }
@@ -94,13 +97,22 @@ impl<'a> History<'a> {
 
     async fn read_batch(&mut self) -> Result<Vec<PostView>, Failure> {
         let me = self.stored.profile.author;
+        let store = &self.stored.store;
         let mut posts = Vec::new();
+        self.spared.clear();
         for topic in list_holders(self.source, me) {
-            let more = self
-                .stored
-                .store
+            let mut more = store
                 .posts_with_muted_from(topic, self.from, BATCH_POSTS + 1, me)
                 .await?;
+            // A thief may have deleted these, so they are exported with a mark.
+            let deleted = more.iter().filter(|post| post.deleted_at.is_some());
+            let deleted = deleted.map(|post| post.event.id()).collect();
+            self.spared.extend(store.list_spared(topic, deleted).await?);
+            for post in &mut more {
+                if self.spared.contains(&post.event.id()) {
+                    post.deleted_at = None;
+                }
+            }
             posts.extend(self.source.views_of(topic, more));
         }
         posts.sort_by_key(|post| post.event.order());
@@ -197,6 +209,7 @@ impl<'a> History<'a> {
         Message {
             id: Some(post.event.id()),
             is_doubtful: post.is_doubtful,
+            is_deleted: self.spared.contains(&post.event.id()),
             is_pinned: self.pinned.contains(&post.event.id()),
             edited_at: post.edited.as_ref().map(|edit| edit.at),
             reply_to: parent.map(|parent| self.refer_to_parent(parent)),

@@ -31,6 +31,8 @@ pub(super) struct Message {
     pub(super) has_secret: bool,
     /// Whether the thief of a device may have written it.
     pub(super) is_doubtful: bool,
+    /// Whether it was deleted while a device of its author was lost. Other deleted messages are not exported.
+    pub(super) is_deleted: bool,
     pub(super) is_pinned: bool,
     #[serde(with = "time_option")]
     pub(super) edited_at: Option<UnixMs>,
@@ -52,6 +54,7 @@ impl Message {
             text: redacted,
             is_pinned: false,
             is_doubtful: false,
+            is_deleted: false,
             edited_at: None,
             reply_to: None,
             quote: None,

@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 
 use kukuri_domain::{AuthorId, TopicId, topic::Visibility};
+use kukuri_protocol::safeguard::Safeguard;
 
 use super::{Recovery, still_in::still_in};
 use crate::Failure;
@@ -16,8 +17,9 @@ type People = BTreeSet<(TopicId, AuthorId)>;
 impl Recovery {
     /// Returns those of `people` who may have been robbed of a device that can write in their topic.
     ///
-    /// That is so if the topic warns of a lost device of theirs, or if they have recreated it because its owner key was
-    /// stolen. Returns `None` if a joined private topic does not run, because its membership log might show a theft.
+    /// That is so if the topic warns of a lost device of theirs, if their request for a new key is open there, or if
+    /// they have recreated it because its owner key was stolen. Returns `None` if a joined private topic does not run,
+    /// because its membership log might show a theft.
     pub(crate) async fn find_robbed(&self, mut people: People) -> Result<Option<People>, Failure> {
         if people.is_empty() {
             return Ok(Some(people));
@@ -37,6 +39,14 @@ impl Recovery {
         }
         for talk in self.list_talks_with_lost_device().await? {
             robbed.insert((talk.topic, talk.person));
+        }
+        // Only a simulation switches the safeguard off.
+        for topic in topics
+            .iter()
+            .filter(|_| Safeguard::SpareDuringKeyRequest.is_on())
+        {
+            let askers = self.list_askers(topic).await?.into_iter();
+            robbed.extend(askers.map(|person| (topic.id(), person)));
         }
         let offers = self.notices().list_offers().await?;
         let dismissed = self.devices.preferences.reader().await?.dismissed().await?;

@@ -367,6 +367,9 @@ async fn files_wait_and_a_thiefs_deletions_only_hide(store: &impl EventStore, cl
         .cancel_erasing(home(), author(1))
         .await
         .expect("cancelled");
+    let ids = Vec::from_iter(posts[..3].iter().map(|post| post.id()));
+    let spared = async || store.list_spared(home(), ids.clone()).await.expect("read");
+    assert_eq!(spared().await, [ids[1]].into());
     put(store, home(), &[deletion(2, &posts, 2)], Origin::Peer).await;
     erase_after(store, clock, 2 * HOUR_MS).await;
     assert_eq!(
@@ -382,6 +385,14 @@ async fn files_wait_and_a_thiefs_deletions_only_hide(store: &impl EventStore, cl
         []
     );
     assert_eq!(store.list_deleters().await.expect("read"), [].into());
+    put(
+        store,
+        home(),
+        &[deletion(1, &posts[1..2], 3)],
+        Origin::Local,
+    )
+    .await;
+    assert_eq!(spared().await, [].into(), "it is queued again");
 }
 
 async fn a_move_aside_loses_only_what_was_erased(

@@ -468,6 +468,13 @@ async fn uses_leave_and_return_with_their_author(store: &impl EventStore, book: 
     put(store, topic, &events, Origin::Peer).await;
     let last = uses_after(store, 0).await.last().expect("a use").sequence;
 
+    let whole = FileChange::Complete {
+        at: BASE,
+        is_own: false,
+    };
+    let changes = [1, 6].map(|n| (key(topic, n), whole.clone()));
+    store.change_files(changes.into()).await.expect("changed");
+
     let shutting = GroupChange {
         shut_out: vec![author(1)],
         ..GroupChange::new(group)
@@ -480,6 +487,9 @@ async fn uses_leave_and_return_with_their_author(store: &impl EventStore, book: 
         .expect("set aside");
     assert_eq!(uses_after(store, 0).await, []);
     assert_photos(store, &[]).await;
+    let unused = store.unused_file_records().await.expect("read");
+    let unused = Vec::from_iter(unused.iter().map(|record| record.key.file));
+    assert_eq!(unused, [file(6)], "the file of a post stays");
 
     let letting = GroupChange {
         let_in: vec![author(1)],

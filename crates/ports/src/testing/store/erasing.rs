@@ -73,7 +73,21 @@ impl Erasing for MemoryStore {
 
     async fn cancel_erasing(&self, topic: TopicId, author: AuthorId) -> Result<(), StoreError> {
         self.write(topic, |t| {
-            t.queue.retain(|_, it| it.is_own || it.author != author)
+            let spared = t
+                .queue
+                .extract_if(.., |_, it| !it.is_own && it.author == author);
+            t.spared_deletions.extend(spared.map(|(id, _)| id));
+        })
+    }
+
+    async fn list_spared(
+        &self,
+        topic: TopicId,
+        ids: Vec<EventId>,
+    ) -> Result<BTreeSet<EventId>, StoreError> {
+        self.read(topic, |t| {
+            let is_spared = |id: &EventId| t.spared_deletions.contains(id) && t.row(id).is_some();
+            ids.into_iter().filter(is_spared).collect()
         })
     }
 
@@ -152,13 +166,18 @@ impl State {
         }
     }
 
-    /// Whether a post that has ended keeps this file until it is erased.
+    /// Whether a post that has ended, or whose author is shut out, keeps this file until it is erased.
     pub(super) fn awaits_erasing(&self, key: FileKey) -> bool {
         let is_its = |id: &TopicId| *self.plains.get(id).unwrap_or(id) == key.topic;
         let mut topics = self.topics.iter().filter(|(id, _)| is_its(id));
         topics.any(|(_, topic)| {
             let mut posts = topic.rows.values().filter(|row| is_post(row.event.kind()));
+            let mut aside = topic.shut_out.values().flatten();
             posts.any(|row| row.files.iter().any(|it| it.1 == key.file) && topic.keeps_files(row))
+                || aside.any(|(event, _)| {
+                    let files = || event.clone().into_signed().files();
+                    is_post(event.kind()) && files().iter().any(|it| it.id == key.file)
+                })
         })
     }
 
@@ -241,6 +260,7 @@ impl Topic {
                 is_own: is_own || earlier.is_some_and(|it| it.is_own),
             };
             self.queue.insert(id, queued);
+            self.spared_deletions.remove(&id);
         }
     }
 
