@@ -83,8 +83,20 @@ safeguards! {
     GiveFilesToMembersOnly,
     /// A line of the checklist is ticked only when another person has compared logs after the removal.
     TickOnEvidence,
-    /// After a theft a line stays open while an earlier invite is, and who joins by one is no witness.
+    /// After a theft a line stays open until the earlier invites are revoked.
     CountOpenInvites,
+    /// After a theft a line names everybody who came in lately.
+    NameNewcomers,
+    /// After a theft a line is ticked only when every device that is in has answered.
+    AwaitEveryDevice,
+    /// A topic that was left shortly before the report of a theft keeps a line.
+    KeepLinesOfLeftTopics,
+    /// A device takes no move from another device.
+    MoveOnEachDevice,
+    /// A person's deletions erase nothing while their request for a new key is open.
+    SpareDuringKeyRequest,
+    /// A recreated topic shows the earlier posts of all who have joined it, even if the old topic has shut them out.
+    ShowEarlierPostsOfMembers,
     /// Notes and posts are never copied to where a stolen device has keys.
     AvoidStolenTopics,
     /// Nothing is written into a topic that its owner has recreated, until the user moves or stays.

@@ -22,6 +22,10 @@ use crate::{
     views::{DeviceKind, Loss},
 };
 
+/// The time within which a theft must be reported, in milliseconds. The checklist distrusts what happened in so long
+/// before the report.
+pub(crate) const THEFT_REPORTED_WITHIN_MS: u64 = 30 * 24 * 60 * 60_000;
+
 /// A damaged record must not be replaced by an empty one, which would trust the removed devices again.
 const KEY: RecordKey<Record> = record_key("devices/record");
 
@@ -44,11 +48,26 @@ pub(crate) struct Record {
     pub(crate) paired_at: Option<UnixMs>,
     /// The removed devices whose loss the user reported here. Only this device replaces the keys that they had.
     pub(crate) reported: BTreeSet<DeviceId>,
+    /// The thefts among them. One that version 0.4.0 or an earlier one has recorded has no entry at first.
+    pub(crate) thefts: BTreeMap<DeviceId, Theft>,
     /// The last request for a new member key that this device sent in each topic.
     pub(crate) key_requests: BTreeMap<TopicId, SentRequest>,
     /// The topics that were recreated here, by the id of the old one.
     #[serde(rename = "remakes")]
     pub(crate) recreations: BTreeMap<TopicId, Recreation>,
+}
+
+/// A theft that the user has reported on this device.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Theft {
+    /// The time of the report. That of the removal may come from a statement, which a thief can date as he likes.
+    pub(crate) reported_at: Option<UnixMs>,
+    /// The private topics that were left in the 30 days before it, until the user ends their lines.
+    pub(crate) left: BTreeSet<TopicId>,
+    /// The member keys that came in lately under this person's identity, and that this device does not hold. The thief
+    /// has that identity, so they count as his.
+    pub(crate) keys: BTreeSet<MemberKey>,
 }
 
 /// A request to replace a stolen member key: the new key, and the event that carried the request.
@@ -70,6 +89,9 @@ pub(crate) struct Recreation {
     /// The people who had joined the old topic when the user reported the theft, as far as this device knew.
     #[serde(default)]
     pub(crate) known: BTreeSet<AuthorId>,
+    /// Those of them who were still members then.
+    #[serde(default)]
+    pub(crate) members: BTreeSet<AuthorId>,
 }
 
 /// The state of one devices' topic.
@@ -204,6 +226,12 @@ impl Record {
     pub(crate) fn is_old_key(&self, device: DeviceId, key: MemberKey) -> bool {
         let old = self.old_keys.get(&device);
         old.is_some_and(|old| old.keys.contains(&key))
+    }
+
+    /// The stolen devices whose theft the user has reported here.
+    pub(crate) fn reported_thefts(&self) -> impl Iterator<Item = (DeviceId, &Removal)> {
+        let removed = self.removed.iter().map(|(device, it)| (*device, it));
+        removed.filter(|(device, removal)| self.reported.contains(device) && !removal.is_wiped())
     }
 
     /// Records a removal. If the device was removed before, it keeps the earlier time, and the user's latest answers.

@@ -1,4 +1,4 @@
-//! Shuts a lost or stolen device out of its person's private topics (ADR 0060, ADR 0076).
+//! Shuts a lost or stolen device out of its person's private topics (ADR 0060, ADR 0076, ADR 0106).
 //!
 //! A thief has the person's account key, so he can sign in their name. He may also have their *member keys*, each of
 //! which gives devices access to one private topic, and the *owner keys* of the topics that they founded. A member key
@@ -9,14 +9,16 @@
 //!
 //! 1. The user removes the device. `devices` takes a snapshot of the user's own topics (`devices::report`), and removes
 //!    the lost device from every private topic.
-//! 2. The `checklist` says what each topic still needs, and which members know of the removal. Other people's nodes
-//!    warn of topics that the device is `still_in`, and of two devices that have removed each other (`disputes`).
+//! 2. The `checklist` says what each topic still needs, who came in lately, and which members know of the removal.
+//!    Other people's nodes warn of topics that the device is `still_in`, and of two devices that have removed each
+//!    other (`disputes`).
 //! 3. The device on which the user reported the theft replaces the stolen member keys (`new_keys`).
 //! 4. If the thief has a topic's owner key, the owner recreates the topic (`recreating`), with the key-value entries of
 //!    the snapshot (`copying`).
 //! 5. The old topic gets a *notice*, an entry that says that it was recreated. The new one gets an *offer*, an entry
 //!    that names the old one (`notices`). Each device saves the notice (`record`).
-//! 6. Each member *moves* to the new topic and copies their own entries there, or stays in the old one (`moving`).
+//! 6. On each device, each member *moves* to the new topic and copies their own entries there, or stays in the old one
+//!    (`moving`).
 //!
 //! Meanwhile the other use cases ask where a thief can read (`thefts`). The `gate` keeps invites and requests for a
 //! direct message out of those topics, `mailbox_holds` keeps their posts off the relays, and `deletions` keeps the

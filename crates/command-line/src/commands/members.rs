@@ -160,7 +160,11 @@ pub(super) async fn accept(
             remark_on_number(console, &asked, &topic);
         }
         let offered_old = view.as_ref().ok().and_then(|view| view.replaces.as_ref());
-        if let Some(old) = agreed_old.as_ref().filter(|_| offered_old.is_none()) {
+        let standing = view.as_ref().ok().and_then(|view| view.standing);
+        if let Some(old) = &agreed_old
+            && offered_old.is_none()
+            && standing.and_then(Failure::of_standing).is_none()
+        {
             let from = TopicRef::IdPrefix(old.topic_id.to_string());
             client.agree_to_move(&id, from).await?;
             console.remark(&render::moves_when_offered(&old.topic));

@@ -61,6 +61,7 @@ impl Membership {
             }
             Command::Rotate if self.is_in() => return self.begin_epoch(Some(token), now),
             Command::AwaitWitnesses(devices) => Ok(self.await_witnesses(devices, now)),
+            Command::AwaitEveryDevice(is_on) => Ok(self.await_every_device(is_on, now)),
             // Keys outlast the membership.
             Command::CopyMemberKeys => Ok(self.copy_member_keys()),
             Command::TakeMemberKey(member) => self.take_member_key(member),

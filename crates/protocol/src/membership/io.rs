@@ -84,6 +84,8 @@ pub enum Command {
     ReportLoss(DeviceId),
     /// To find out which other people have heard that these devices of this person are lost.
     AwaitWitnesses(BTreeSet<DeviceId>),
+    /// To begin (`true`) or stop asking every device that is in whether it has all takings and revocations.
+    AwaitEveryDevice(bool),
     /// To have the owner key, for a file. Answered by [`Done::OwnerKey`].
     CopyOwnerKey,
     /// To delete the owner key here, after it was kept elsewhere.

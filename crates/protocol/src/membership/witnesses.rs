@@ -3,6 +3,10 @@
 //! A witness is another person's device that answered a comparison of logs after the loss, and whose answer
 //! listed every statement that takes out a device or a key of this person. So it has those, and this device
 //! has all that it knew. Must never count what was only sent.
+//!
+//! After a theft that is not enough, because one device that has missed a removal or a revocation can serve the thief
+//! or let him back in. The search is then *of every device*: each other device that is in must list every taking and
+//! every revocation, and the search does not end by itself.
 
 use std::{
     collections::{BTreeSet, HashSet},
@@ -37,10 +41,12 @@ const ASKED_AT_ONCE_MAX: usize = 8;
 pub struct Witnessed {
     /// The lost devices.
     pub devices: BTreeSet<DeviceId>,
-    /// The statements that take out a device or a key of this person.
+    /// The statements that a witness has.
     pub statements: BTreeSet<EventId>,
     /// The other people who have a witness with a place.
     pub people: BTreeSet<AuthorId>,
+    /// The witnesses of a search of every device. `None` if the search is the usual one.
+    pub of_every_device: Option<BTreeSet<PeerId>>,
 }
 
 #[derive(Debug)]
@@ -61,6 +67,8 @@ struct Record {
     statements: BTreeSet<EventId>,
     since: UnixMs,
     peers: BTreeSet<PeerId>,
+    #[serde(default)]
+    is_of_every_device: bool,
 }
 
 impl Default for Witnesses {
@@ -90,7 +98,16 @@ impl Membership {
     /// Who has heard of the lost devices.
     pub fn witnessed(&self) -> Witnessed {
         let record = &self.witnesses.record;
+        let current_peers = || {
+            // The log may have a taking that the search has yet to ask about.
+            if self.statements_to_hear().is_subset(&record.statements) {
+                record.peers.clone()
+            } else {
+                BTreeSet::new()
+            }
+        };
         Witnessed {
+            of_every_device: record.is_of_every_device.then(current_peers),
             devices: record.devices.clone(),
             statements: record.statements.clone(),
             people: self.people_with_witness(),
@@ -101,7 +118,18 @@ impl Membership {
     pub(super) fn await_witnesses(&mut self, devices: BTreeSet<DeviceId>, now: Now) -> Done {
         if !devices.is_subset(&self.witnesses.record.devices) {
             self.witnesses.record.devices.extend(devices);
-            self.forget_witnesses(self.own_takings(), now);
+            self.forget_witnesses(self.statements_to_hear(), now);
+        }
+        Done::Stored
+    }
+
+    /// Begins or ends the search of every device.
+    pub(super) fn await_every_device(&mut self, is_on: bool, now: Now) -> Done {
+        let was_on = mem::replace(&mut self.witnesses.record.is_of_every_device, is_on);
+        if is_on && !was_on {
+            self.forget_witnesses(self.statements_to_hear(), now);
+        } else if was_on && !is_on {
+            self.ledger.set_record(&RECORD, &self.witnesses.record);
         }
         Done::Stored
     }
@@ -120,18 +148,11 @@ impl Membership {
         if record.devices.is_empty()
             || record.peers.contains(&peer)
             || !self.is_in()
-            || self.others_places().all(|place| place.endpoint != peer)
+            || !self.possible_witnesses().any(|endpoint| endpoint == peer)
         {
             return;
         }
-        // A statement that waits for its parents is listed too, and does not count there yet.
-        let held: HashSet<&EventId> = held.iter().collect();
-        let is_held = |id: &EventId| {
-            let mut history = self.log.iter().flat_map(|log| log.history(*id));
-            history.all(|id| held.contains(&id))
-        };
-        let is_witness =
-            ask > Some(self.witnesses.last_ask) && record.statements.iter().all(is_held);
+        let is_witness = ask > Some(self.witnesses.last_ask) && self.is_all_held(held);
         let witnesses = &mut self.witnesses;
         if is_witness {
             witnesses.record.peers.insert(peer);
@@ -141,20 +162,57 @@ impl Membership {
         }
     }
 
-    /// Dials the devices of people who have no witness.
+    /// Whether `held` has the statements of the search with all that they know. A statement that waits for its parents
+    /// is listed too, and does not count there yet.
+    fn is_all_held(&self, held: &[EventId]) -> bool {
+        let held: HashSet<&EventId> = held.iter().collect();
+        let mut visited = HashSet::new();
+        let mut stack = Vec::from_iter(self.witnesses.record.statements.iter().copied());
+        while let Some(id) = stack.pop() {
+            let Some(statement) = self.log.as_ref().and_then(|log| log.get(id)) else {
+                continue;
+            };
+            if visited.insert(id) {
+                if !held.contains(&id) {
+                    return false;
+                }
+                stack.extend(statement.parents());
+            }
+        }
+        true
+    }
+
+    /// The endpoints of other people's devices, and in a search of every device those of this person's others too.
+    fn possible_witnesses(&self) -> impl Iterator<Item = PeerId> {
+        let is_of_every_device = self.witnesses.record.is_of_every_device;
+        let places = self.state.places.iter();
+        let places = places.filter(move |place| is_of_every_device || !self.is_own(place.member));
+        places
+            .map(|place| place.endpoint)
+            .filter(|endpoint| *endpoint != self.me.endpoint)
+    }
+
+    /// Dials the devices that are no witnesses. The usual search needs only one of each person.
     pub(super) fn seek_witnesses(&mut self, now: Now) -> Option<u64> {
         self.review_witnesses(now);
         let record = &self.witnesses.record;
-        let is_over = record.since.0.saturating_add(UNHEARD_MS) <= now.unix.0;
+        let is_over =
+            !record.is_of_every_device && record.since.0.saturating_add(UNHEARD_MS) <= now.unix.0;
         if record.devices.is_empty() || is_over || !self.is_in() {
             return None;
         }
         let heard = self.people_with_witness();
-        let endpoints = self.others_places().map(|place| place.endpoint);
+        let is_needed = |peer: &PeerId| {
+            if record.is_of_every_device {
+                !record.peers.contains(peer)
+            } else {
+                self.persons_at(*peer).any(|one| !heard.contains(&one))
+            }
+        };
         // Those in `unmet` are dialled already.
-        let audience: BTreeSet<PeerId> = endpoints
-            .filter(|peer| !self.unmet.contains(*peer))
-            .filter(|peer| self.persons_at(*peer).any(|one| !heard.contains(&one)))
+        let audience: BTreeSet<PeerId> = self
+            .possible_witnesses()
+            .filter(|peer| !self.unmet.contains(*peer) && is_needed(peer))
             .collect();
         let mut busy = self.peers_asked(|about| matches!(about, About::Log | About::Show));
         let free = ASKED_AT_ONCE_MAX.saturating_sub(busy.len());
@@ -173,13 +231,13 @@ impl Membership {
         next_ms.filter(|at_ms| *at_ms > now.mono_ms)
     }
 
-    /// Begins again if a further device or key of this person was taken out.
+    /// Begins again if there is a further statement to hear.
     fn review_witnesses(&mut self, now: Now) {
         if !mem::take(&mut self.witnesses.is_stale) || self.witnesses.record.devices.is_empty() {
             return;
         }
-        let statements = self.own_takings();
-        if statements != self.witnesses.record.statements {
+        let statements = self.statements_to_hear();
+        if !statements.is_subset(&self.witnesses.record.statements) {
             self.forget_witnesses(statements, now);
         }
     }
@@ -193,6 +251,17 @@ impl Membership {
         witnesses.tries = Tries::patient();
         witnesses.hurried.clear();
         self.ledger.set_record(&RECORD, &witnesses.record);
+    }
+
+    fn statements_to_hear(&self) -> BTreeSet<EventId> {
+        let mut ids = self.own_takings();
+        if self.witnesses.record.is_of_every_device {
+            let statements = self.log.iter().flat_map(Log::statements);
+            let revocations = statements.filter(|one| matches!(one.act(), Act::Revoke(_)));
+            ids.extend(revocations.map(Statement::id));
+            ids.extend(&self.state.takings);
+        }
+        ids
     }
 
     /// The statements that take out a device or a member key of this person.

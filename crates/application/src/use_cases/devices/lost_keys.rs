@@ -21,11 +21,22 @@ pub(crate) fn is_exposed(record: &Record, key: &OwnKey) -> bool {
     removed.any(|(device, removal)| !removal.is_wiped() && had_key(record, *device, removal, key))
 }
 
-/// Whether a removed device had a member key.
+/// Whether a removed device had a member key, or its thief may have made the key under this person's identity.
+pub(crate) fn had_key(record: &Record, device: DeviceId, removal: &Removal, key: &OwnKey) -> bool {
+    let theft = record.thefts.get(&device);
+    was_on_device(record, device, removal, key) || theft.is_some_and(|it| it.keys.contains(&key.id))
+}
+
+/// Whether a member key was on a removed device.
 ///
 /// A limited device had only the keys that it made itself. A full one was also sent all keys from before its removal.
 /// It may even have a later key, if a device that did not know of the removal yet has added it with that key.
-pub(crate) fn had_key(record: &Record, device: DeviceId, removal: &Removal, key: &OwnKey) -> bool {
+pub(crate) fn was_on_device(
+    record: &Record,
+    device: DeviceId,
+    removal: &Removal,
+    key: &OwnKey,
+) -> bool {
     key.made_by == device
         || (!record.is_limited(device) && is_from_before(record, key, device, removal))
 }
@@ -68,6 +79,18 @@ pub(crate) fn had_owner_key(
     loss.had_owner_keys
         && (own.is_owner() || is_here)
         && keys.any(|key| is_from_before(record, key, device, removal))
+}
+
+/// Whether a device has access, and has it only through member keys that a thief may have. It is then his copy of a
+/// stolen device, or an honest one that loses its access with those keys.
+pub(super) fn rests_on_stolen_keys<'a>(
+    record: &Record,
+    device: DeviceId,
+    topics: impl Iterator<Item = &'a OwnKeys>,
+) -> bool {
+    let keys = topics.flat_map(|own| own.keys.values());
+    let mut keys = keys.filter(|key| key.places.contains(&device)).peekable();
+    keys.peek().is_some() && keys.all(|key| is_exposed(record, key))
 }
 
 /// The stolen devices that had the topic's owner key, or a member key that has not been replaced yet.

@@ -28,6 +28,18 @@ impl Devices {
         Ok(())
     }
 
+    /// Stops syncing the name of a topic, because this device is about to give it one that the others must not take.
+    pub(crate) async fn stop_syncing_name(&self, topic: TopicId) -> Result<(), Failure> {
+        let _one_at_a_time = self.syncing.lock().await;
+        if let Some(shared) = self.shared().await?
+            && self.entries(&shared).await?.names.contains_key(&topic)
+        {
+            let deletion = write(&format!("{NAME}{topic}"), None)?;
+            shared.topic.write_entries(vec![deletion]).await?;
+        }
+        Ok(())
+    }
+
     /// Gives the private topics the names that the user gave them on any device.
     pub(super) async fn apply_names(
         &self,

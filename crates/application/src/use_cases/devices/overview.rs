@@ -10,7 +10,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use kukuri_domain::{DeviceId, PeerId};
 use kukuri_protocol::safeguard::Safeguard;
 
-use super::{Devices, PrivateTopic, entries::Entries, merge::Item};
+use super::{
+    Devices, PrivateTopic, entries::Entries, lost_keys::rests_on_stolen_keys, merge::Item,
+};
 use crate::{
     Failure,
     use_cases::device_record::{Record, Status},
@@ -117,6 +119,9 @@ impl Devices {
     }
 
     /// Lists the other devices that have access to a topic in this person's name, and are neither paired nor removed.
+    ///
+    /// It omits those that have access only through stolen keys, because replacing the keys shuts them out. A known
+    /// limited device stays listed: it is no copy from a backup, and may know topics that this device does not.
     pub(crate) fn unpaired(&self, record: &Record, topics: &[PrivateTopic]) -> Vec<PeerId> {
         let open = self.find_shared(record, topics);
         let all = topics.iter().flat_map(|topic| places(record, topic));
@@ -124,6 +129,8 @@ impl Devices {
             *device != self.me()
                 && !record.removed.contains_key(device)
                 && !open.is_some_and(|shared| shared.own.has_place(*device))
+                && (record.is_limited(*device)
+                    || !rests_on_stolen_keys(record, *device, topics.iter().map(|it| &it.own)))
         });
         let unpaired: BTreeSet<PeerId> = unpaired.map(|(_, endpoint)| endpoint).collect();
         unpaired.into_iter().collect()

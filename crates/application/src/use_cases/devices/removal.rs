@@ -5,13 +5,17 @@
 
 use std::collections::BTreeSet;
 
-use kukuri_domain::{DeviceId, PeerId};
+use kukuri_domain::{DeviceId, PeerId, UnixMs};
 
-use super::{Devices, PrivateTopic, lost_keys::had_key, places::Reviewed};
+use super::{
+    Devices, PrivateTopic,
+    lost_keys::{had_key, rests_on_stolen_keys},
+    places::Reviewed,
+};
 use crate::{
     Failure,
     catalogue::problems::DeviceProblem,
-    use_cases::device_record::{Removal, Status},
+    use_cases::device_record::{OldKeys, Removal, Status},
     views::{DeviceRemovedView, Loss},
 };
 
@@ -44,7 +48,12 @@ impl Devices {
         };
         let recorded = self.update(|record| {
             for device in &devices {
-                if let Some((shared, _)) = &before.open
+                if let Some((at, old_keys)) = find_same_theft(&before, *device) {
+                    record.old_keys.insert(*device, old_keys);
+                    // What was left since that theft was reported is the user's own doing.
+                    record.thefts.entry(*device).or_default().left.clear();
+                    record.remove(*device, Removal { at, ..removal });
+                } else if let Some((shared, _)) = &before.open
                     && may_be_a_copy(&before, shared, *device)
                 {
                     record.topic_mut(shared.id()).set_status(Status::Closed);
@@ -92,7 +101,7 @@ impl Devices {
             if keys.any(|key| {
                 devices
                     .iter()
-                    .any(|device| had_key(record, *device, &removal, key))
+                    .any(|device| had_key(record, *device, &record.removed[device], key))
             }) {
                 view.has_key_of.push(topic.topic.name());
             }
@@ -112,6 +121,24 @@ fn devices_at(reviewed: &Reviewed, peer_id: PeerId) -> Vec<DeviceId> {
     let devices = all.filter(|(_, endpoint)| *endpoint == peer_id);
     let devices: BTreeSet<DeviceId> = devices.map(|(device, _)| device).collect();
     devices.into_iter().collect()
+}
+
+/// Finds the theft to which a further device belongs, and returns its time and the keys that existed then.
+///
+/// A device that is not paired, and has access only through stolen keys, was never given a newer key. So its removal is
+/// dated like the latest theft. Otherwise removing a thief's copy would make every replaced key count as stolen again.
+fn find_same_theft(reviewed: &Reviewed, device: DeviceId) -> Option<(UnixMs, OldKeys)> {
+    let record = &reviewed.record;
+    let mut open = reviewed.open.iter();
+    if record.removed.contains_key(&device)
+        || open.any(|(shared, _)| shared.own.added(device).is_some())
+        || !rests_on_stolen_keys(record, device, reviewed.topics().map(|it| &it.own))
+    {
+        return None;
+    }
+    let stolen = record.removed.iter().filter(|(_, it)| !it.is_wiped());
+    let (stolen, removal) = stolen.max_by_key(|(_, it)| it.at)?;
+    Some((removal.at, record.old_keys.get(stolen)?.clone()))
 }
 
 /// Whether a device that is not known as full or limited first appeared after the devices' topic was founded.

@@ -4,6 +4,8 @@
 //! one's key-value entries and photo. The thief can sign as the owner, admit further accounts of his own, and date his
 //! writes as he likes. But he cannot change what had arrived before the report. So the new topic gets only what the
 //! report lists, and must never get more because of a write's author or time (ADR 0099).
+//!
+//! The time of the report, and the topics that were left shortly before it, go into the device record.
 
 use std::collections::BTreeSet;
 
@@ -11,12 +13,15 @@ use kukuri_domain::{AuthorId, DeviceId, EventId, TopicId, UnixMs, event::PhotoOf
 use kukuri_protocol::json::record_key;
 use serde::{Deserialize, Serialize};
 
-use super::lost_keys::open_thefts;
+use super::{lost_keys::open_thefts, own_keys::OwnKeys};
 use crate::{
     Failure,
-    engine::{Roster, members, topic_names::can_be_recreated},
+    engine::{
+        Roster, members,
+        topic_names::{can_be_recreated, list_left},
+    },
     ports::{EventStore, RecordKey, TopicBook},
-    use_cases::device_record::Record,
+    use_cases::device_record::{Record, THEFT_REPORTED_WITHIN_MS},
     views::Role,
 };
 
@@ -42,6 +47,9 @@ pub(crate) struct Report {
     pub(crate) photos: BTreeSet<EventId>,
     /// Everybody who had joined.
     pub(crate) people: BTreeSet<AuthorId>,
+    /// The other people who were still members.
+    #[serde(default)]
+    pub(crate) members: BTreeSet<AuthorId>,
 }
 
 /// Makes and finds reports. It needs no node.
@@ -77,7 +85,40 @@ impl Reports<'_> {
                 .set_record(KEY.join(topic.id), Some(&report))
                 .await?;
         }
-        Ok(())
+        let left = self.list_left_lately().await?;
+        let recorded = Record::update(self.book, |record| {
+            for device in devices {
+                let theft = record.thefts.entry(*device).or_default();
+                if theft.reported_at.is_none() {
+                    theft.reported_at = Some(self.now);
+                    theft.left.clone_from(&left);
+                }
+            }
+        });
+        recorded.await.map(drop)
+    }
+
+    /// Lists the topics with other members that this person has left lately, perhaps because a thief did so.
+    async fn list_left_lately(&self) -> Result<BTreeSet<TopicId>, Failure> {
+        let mut topics = BTreeSet::new();
+        for topic in list_left(self.book).await? {
+            let group = self.book.group(topic.id).await?;
+            let roster = group.and_then(|it| Roster::stored(it, self.now));
+            let Some(roster) = roster.filter(|it| !topic.is_replaced && it.has_others(self.me))
+            else {
+                continue;
+            };
+            // A leave is written as the removal of each device. Its key stays in until an admin removes it.
+            let own = OwnKeys::of(&roster, self.me);
+            let keys = own.keys.values().filter(|key| key.is_in && key.has_left);
+            let leave = keys.flat_map(|key| &key.device_removals).map(|it| it.id);
+            let stored = self.store.get(topic.id, leave.collect()).await?;
+            let since = self.now.0.saturating_sub(THEFT_REPORTED_WITHIN_MS);
+            if stored.iter().any(|it| it.received_at.0 >= since) {
+                topics.insert(topic.id);
+            }
+        }
+        Ok(topics)
     }
 
     /// Returns the report that says what to copy when a topic is recreated.
@@ -156,6 +197,7 @@ impl Reports<'_> {
             writes,
             photos: photos.iter().map(|(_, event)| event.id()).collect(),
             people: members::first_invites(roster).into_keys().collect(),
+            members: roster.others(self.me),
         })
     }
 }

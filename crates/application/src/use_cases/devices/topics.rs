@@ -57,8 +57,13 @@ impl Devices {
             return Ok(());
         };
         let group = GroupId(found.0);
-        // Do not join a topic that was recreated after a theft, if the user has already moved to its replacement.
-        let moves = self.preferences.reader().await?.moves().await?;
+        // Do not join a topic that was recreated after a theft, if the user has moved to its replacement on any device.
+        let moves = self
+            .preferences
+            .reader()
+            .await?
+            .moves_of_all_devices()
+            .await?;
         if moves.moved_to(group.local_id()).is_some() {
             return Ok(());
         }

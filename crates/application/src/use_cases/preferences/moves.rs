@@ -1,24 +1,37 @@
-//! Stores the user's decisions after a theft, so that all their devices act on them.
+//! Stores the user's decisions after a theft.
 //!
 //! The *owner key* that founded a private topic cannot be revoked. So when a thief has it, the owner founds a new topic
 //! in place of the old one, which then shows a warning. Each member either *moves* to the new topic, or *dismisses* the
 //! warning and stays. `recovery` carries both out, and dismisses its other warnings the same way.
+//!
+//! A dismissal holds on all of the user's devices. A move holds only on the device on which it was made, because the
+//! device that tells of one may be the stolen one.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{EventId, TopicId, TopicName};
+use kukuri_protocol::{json::record_key, safeguard::Safeguard};
 use serde::{Deserialize, Serialize};
 
 use super::{Reader, Writer, json};
-use crate::{Failure, engine::TopicHandle};
+use crate::{
+    Failure,
+    engine::{Stopped, TopicHandle},
+    ports::RecordKey,
+    use_cases::device_record::Record,
+    views::Changed,
+};
 
-/// The prefix of a shared [`Move`], before the id of the new topic.
+/// The moves that were made on this device, by the id of the new topic.
+const OWN_MOVES: RecordKey<BTreeMap<TopicId, Move>> = record_key("preferences/moves");
+
+/// The prefix of a shared [`Move`], before the id of the new topic. A device with version 0.4.0 carries it out.
 pub(super) const MOVE: &str = "move/";
 
 /// The prefix of a dismissal; the id of the event that caused the warning follows.
 pub(super) const STAY: &str = "stay/";
 
-/// A move to a new topic, which every device of the person carries out.
+/// A move to a new topic.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Move {
     pub(crate) old: TopicId,
@@ -65,7 +78,36 @@ impl MoveList {
 }
 
 impl Reader<'_> {
+    /// The moves that this device has made.
     pub(crate) async fn moves(&self) -> Result<MoveList, Failure> {
+        let mut moves = self.book.record(OWN_MOVES).await?.unwrap_or_default();
+        let own_olds = BTreeSet::from_iter(moves.values().map(|moved| moved.old));
+        // Version 0.4.0 stored only shared moves. Such a move counts if this device has carried it out. Only a
+        // simulation switches the safeguard off.
+        for (new, moved) in self.moves_of_all_devices().await?.0 {
+            if !own_olds.contains(&moved.old)
+                && (self.was_carried_out(new, &moved).await?
+                    || !Safeguard::MoveOnEachDevice.is_on())
+            {
+                moves.entry(new).or_insert(moved);
+            }
+        }
+        Ok(MoveList(moves))
+    }
+
+    /// Whether the old topic has stopped on this device, or was recreated here as `new`.
+    async fn was_carried_out(&self, new: TopicId, moved: &Move) -> Result<bool, Failure> {
+        if Stopped::of(&self.book.group_records(moved.old).await?) == Some(Stopped::Moved) {
+            return Ok(true);
+        }
+        let recreations = Record::load(self.book).await?.recreations;
+        // If `new` was recreated in turn, the first recreation names the newest topic.
+        let recreation = recreations.get(&moved.old);
+        Ok(recreation.is_some_and(|it| it.new == new || recreations.contains_key(&new)))
+    }
+
+    /// The moves of which any device has told. A thief can write one, so it may only keep this device from something.
+    pub(crate) async fn moves_of_all_devices(&self) -> Result<MoveList, Failure> {
         let entries = self.current(MOVE).await?.into_iter();
         // Skip an entry that does not parse. A device with a newer version may have written it in another format.
         let parse = |(new, text): (String, String)| {
@@ -76,7 +118,7 @@ impl Reader<'_> {
 
     /// The events whose warnings the user has dismissed.
     ///
-    /// These are announcements that a topic was recreated, and membership statements that might have been a thief's.
+    /// These are announcements that a topic was recreated, and membership statements by which devices removed each other.
     pub(crate) async fn dismissed(&self) -> Result<BTreeSet<EventId>, Failure> {
         let keys = self.current(STAY).await?.into_keys();
         Ok(keys.filter_map(|key| key.parse().ok()).collect())
@@ -90,6 +132,9 @@ impl Writer {
         new: TopicId,
         moved: &Move,
     ) -> Result<(), Failure> {
+        let record = |moves: &mut BTreeMap<TopicId, Move>| drop(moves.insert(new, moved.clone()));
+        self.ports.book.update_record(OWN_MOVES, record).await?;
+        self.notify(Changed::Names);
         self.set(shared, &format!("{MOVE}{new}"), &json(moved)?)
             .await
     }

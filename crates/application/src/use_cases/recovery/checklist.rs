@@ -1,38 +1,45 @@
 //! The checklist that the user sees after removing a lost device: what each private topic needs to be safe again.
 //!
 //! Each topic that the device may know has a *line* on the checklist. The line's *cure* is the next step, such as
-//! asking an admin for a new member key. The line stays *open* until the device is shut out and another person's
-//! device, a *witness*, has confirmed that it knows of the removal.
+//! asking an admin for a new member key. When no step is left, other devices must confirm that they know of the
+//! removal. Such a device is a *witness*.
 //!
-//! `cure` chooses the step by the membership log, `evidence` says who has confirmed, and `exposed_invites` finds
-//! invites by which a thief could come back. The module `shared` exchanges open lines with the user's other devices; a
-//! variable of that name is the private topic through which those devices sync.
+//! A line is ticked only on the device on which the user reported the loss. Her other devices cannot tell a theft from
+//! a dead laptop, so they show a line only while the lost device or one of its keys is in.
+//!
+//! `cure` chooses the step by the membership log. `evidence` decides when the line of a wiped device is ticked, and
+//! `theft` that of a stolen one, with the people whom `newcomers` names. `ticks` stores the outcome, and `upgrade`
+//! keeps the ticks of version 0.4.0. The module `shared` exchanges open lines with the user's other devices; a variable
+//! of that name is the private topic through which those devices sync.
 //!
 //! Building the checklist takes no lock, so it answers even while a sync waits for the network.
 
 mod cure;
 mod evidence;
-mod exposed_invites;
+mod newcomers;
 mod shared;
+mod theft;
+mod ticks;
+mod upgrade;
 
 use std::collections::BTreeSet;
 
-use kukuri_domain::{AuthorId, EventId, TopicId};
+use futures_util::future::BoxFuture;
+use kukuri_domain::AuthorId;
 
 use super::{Recovery, disputes::is_locked_out, still_in::still_in};
 use crate::{
     Failure,
     engine::{requests::all_received, talks::all_talks},
     use_cases::{
-        device_record::{Record, Removal},
+        device_record::Record,
         devices::PrivateTopic,
         mailbox_record::{CHOICES, find_proposal},
     },
-    views::{ChecklistLine, ChecklistView, Cure, RemovedDeviceView},
+    views::{ChecklistLine, ChecklistView, Cure, LineState, RemovedDeviceView},
 };
 use cure::{TopicFacts, cure};
 use evidence::{add_evidence, await_witnesses, has_line};
-use exposed_invites::ExposedInvites;
 
 impl Recovery {
     /// Builds the checklist: what is left to do after devices were removed, here and on the paired devices.
@@ -45,10 +52,10 @@ impl Recovery {
                 let known = self.with_reported(&record, shared, &entries, &topics);
                 ChecklistView {
                     elsewhere: self.lines_elsewhere(&record, shared, &entries, &topics),
-                    ..self.own_checklist(&known, &topics).await?
+                    ..self.own_checklist(known, &topics).await?
                 }
             }
-            None => self.own_checklist(&record, &topics).await?,
+            None => self.own_checklist(record, &topics).await?,
         };
         let me = self.ports.identity.author();
         checklist.still_in = still_in(&topics, me);
@@ -68,55 +75,29 @@ impl Recovery {
             return Ok(());
         }
         let topics = self.devices.private_topics().await;
-        let Some(shared) = shared else {
-            return await_witnesses(&record, &topics, self.devices.me()).await;
-        };
-        record = self.with_reported(
-            &record,
-            &shared,
-            &self.devices.entries(&shared).await?,
-            &topics,
-        );
+        if let Some(shared) = &shared {
+            let entries = self.devices.entries(shared).await?;
+            record = self.with_reported(&record, shared, &entries, &topics);
+        }
+        // Build the lines first: `upgrade` needs the witnesses that an earlier version has found.
+        let lines = self.lines(&mut record, &topics).await?;
         await_witnesses(&record, &topics, self.devices.me()).await?;
-        let lines = self.lines(&record, &topics).await?;
         self.devices
             .share_open_lines(shared::to_share(lines)?)
             .await
     }
 
-    /// Lists the `Join` statements of the people who joined a topic by an invite that a thief may have read.
-    pub(super) async fn list_newcomers_joins(
-        &self,
-        topic: TopicId,
-    ) -> Result<BTreeSet<EventId>, Failure> {
-        let topics = self.devices.private_topics().await;
-        let Some(found) = topics.iter().find(|it| it.id() == topic) else {
-            return Ok(BTreeSet::new());
-        };
-        let mut record = self.devices.record().await?;
-        if let Some(shared) = self.devices.find_shared(&record, &topics) {
-            record = self.with_reported(
-                &record,
-                shared,
-                &self.devices.entries(shared).await?,
-                &topics,
-            );
-        }
-        let dismissed = self.devices.preferences.reader().await?.dismissed().await?;
-        let me = self.ports.identity.author();
-        Ok(ExposedInvites::find(&record, &found.roster, &found.own, me, &dismissed).list_joins())
-    }
-
     /// Builds the part of the checklist for the topics that run on this device.
     async fn own_checklist(
         &self,
-        record: &Record,
+        mut record: Record,
         topics: &[PrivateTopic],
     ) -> Result<ChecklistView, Failure> {
         if record.removed.is_empty() {
             return Ok(ChecklistView::default());
         }
-        let lines = self.lines(record, topics).await?;
+        let lines = self.lines(&mut record, topics).await?;
+        let record = &record;
         let removed = record
             .removed
             .iter()
@@ -137,73 +118,92 @@ impl Recovery {
     }
 
     /// Builds one line for each private topic that a removed device may know.
-    async fn lines(
-        &self,
-        record: &Record,
-        topics: &[PrivateTopic],
-    ) -> Result<Vec<ChecklistLine>, Failure> {
-        let mut lines = Vec::new();
-        if record.removed.is_empty() {
-            return Ok(lines);
-        }
-        let talks = all_talks(self.ports.store.as_ref()).await?;
-        let dismissed = self.devices.preferences.reader().await?.dismissed().await?;
-        let mailboxes = self.ports.book.record(CHOICES).await?.unwrap_or_default();
-        for topic in topics {
-            if !has_line(record, topic, self.devices.me()) {
-                continue;
+    ///
+    /// It stores what it finds after a theft: the ticks, and in the device record, also in `record`, further stolen keys.
+    fn lines<'a>(
+        &'a self,
+        record: &'a mut Record,
+        topics: &'a [PrivateTopic],
+    ) -> BoxFuture<'a, Result<Vec<ChecklistLine>, Failure>> {
+        Box::pin(async move {
+            let mut lines = Vec::new();
+            if record.removed.is_empty() {
+                return Ok(lines);
             }
-            let talk = talks.iter().find(|talk| talk.topic == topic.id());
-            let facts = TopicFacts {
-                own: &topic.own,
-                talk_with: talk.map(|talk| talk.person),
-                has_owner_key: topic.roster.has_owner_key,
-            };
-            let mut line = ChecklistLine::new(topic.topic.name(), topic.id(), cure(record, &facts));
-            // The user's notes are a topic without another person, so no witness could ever close its line.
-            if line.cure == Cure::ShutOut && facts.talk_with == Some(self.ports.identity.author()) {
-                continue;
-            }
-            add_evidence(
-                &mut line,
-                record,
-                topic,
-                self.ports.identity.author(),
-                &dismissed,
-            );
-            // Without access to the topic, this device can neither remove the lost one nor get a confirmation. The lost
-            // device may still have access: the user may have been removed from the topic earlier, and have joined
-            // again on that device. So replace a step that waits for this device by one that gets the user back into
-            // the topic.
-            if !topic.is_in() {
-                let can_return = facts.has_owner_key && talk.is_none();
-                let cure = match line.cure {
-                    // No device was stolen, so there is no thief to shut out.
-                    Cure::KeepRunning if record.removed.values().all(Removal::is_wiped) => continue,
-                    Cure::KeepRunning | Cure::UseFullDevice if can_return => {
-                        Some(Cure::ReturnAsOwner)
-                    }
-                    Cure::KeepRunning => Some(match facts.talk_with {
-                        Some(with) => Cure::TalkAnew { with },
-                        None => Cure::AskAdmin,
-                    }),
-                    _ => None,
+            let talks = all_talks(self.ports.store.as_ref()).await?;
+            let mailboxes = self.ports.book.record(CHOICES).await?.unwrap_or_default();
+            for topic in topics {
+                if !has_line(record, topic, self.devices.me()) {
+                    continue;
+                }
+                let facts = TopicFacts::of(topic.id(), &topic.own, &topic.roster, &talks);
+                let Some(mut line) = self.line(record, topics, topic, &facts).await? else {
+                    continue;
                 };
-                if let Some(cure) = cure {
-                    line = ChecklistLine::new(line.topic, line.topic_id, cure);
+                // Tell the user if the topic has a mailbox (relays that store posts for offline devices), because a
+                // thief can read there without meeting a member.
+                if line.is_open() {
+                    let now = self.ports.clock.now().unix;
+                    let store = self.ports.store.as_ref();
+                    line.has_mailbox = find_proposal(store, topic.id(), now).await?.is_some()
+                        || !mailboxes.relays_of(topic.id()).is_empty();
+                }
+                lines.push(line);
+            }
+            lines.extend(self.lines_of_left_topics(record, &talks).await?);
+            Ok(lines)
+        })
+    }
+
+    /// Builds the line of one of the running `topics`. Returns `None` if this device has nothing to say about it.
+    async fn line(
+        &self,
+        record: &mut Record,
+        topics: &[PrivateTopic],
+        topic: &PrivateTopic,
+        facts: &TopicFacts<'_>,
+    ) -> Result<Option<ChecklistLine>, Failure> {
+        let me = self.ports.identity.author();
+        let review = self.review_thefts(record, topics, topic, facts).await?;
+        let mut line = ChecklistLine::new(topic.topic.name(), topic.id(), cure(record, facts));
+        let is_cured = line.cure == Cure::ShutOut;
+        // The user's notes are a topic without another person, so no witness could ever close its line.
+        if is_cured && facts.talk_with == Some(me) {
+            return Ok(None);
+        }
+        if review.is_open() {
+            self.judge_theft(&mut line, record, topic, &review).await?;
+        } else if is_cured {
+            let has_wiped = review.has_unticked_wiped(record);
+            if has_wiped {
+                add_evidence(&mut line, record, &topic.roster, me);
+            }
+            if !has_wiped || line.state() == LineState::Done {
+                match review.tick() {
+                    Some(tick) => tick.show(&mut line),
+                    None if has_wiped => {}
+                    None => return Ok(None),
                 }
             }
-            // Tell the user if the topic has a mailbox (relays that store posts for offline devices), because a thief
-            // can read there without meeting a member.
-            if line.is_open() {
-                let now = self.ports.clock.now().unix;
-                let proposal = find_proposal(self.ports.store.as_ref(), topic.id(), now).await?;
-                line.has_mailbox =
-                    proposal.is_some() || !mailboxes.relays_of(topic.id()).is_empty();
-            }
-            lines.push(line);
         }
-        Ok(lines)
+        // Without access to the topic, this device can neither remove the lost one nor get a confirmation. The lost
+        // device may still have access: the user may have been removed from the topic earlier, and have joined again on
+        // that device. So replace a step that waits for this device by one that gets the user back into the topic.
+        if !topic.is_in() {
+            let can_return = facts.has_owner_key && facts.talk_with.is_none();
+            let cure = match line.cure {
+                // No device was stolen, so there is no thief to shut out.
+                Cure::KeepRunning if !review.is_open() => return Ok(None),
+                Cure::KeepRunning | Cure::UseFullDevice if can_return => Cure::ReturnAsOwner,
+                Cure::KeepRunning => match facts.talk_with {
+                    Some(with) => Cure::TalkAnew { with },
+                    None => Cure::AskAdmin,
+                },
+                _ => return Ok(Some(line)),
+            };
+            line = ChecklistLine::new(line.topic, line.topic_id, cure);
+        }
+        Ok(Some(line))
     }
 
     /// Lists the senders of unanswered requests, such as for a direct message, whose invites a thief can read.

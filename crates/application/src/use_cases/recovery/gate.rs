@@ -8,11 +8,11 @@
 use std::collections::BTreeSet;
 
 use futures_util::future::BoxFuture;
-use kukuri_domain::{AuthorId, SignedEvent, TopicId};
+use kukuri_domain::{AuthorId, TopicId};
 use kukuri_protocol::safeguard::Safeguard;
 
-use super::{Recovery, new_keys::open_request};
-use crate::{Failure, engine::key_requests, use_cases::devices::PrivateTopic};
+use super::Recovery;
+use crate::{Failure, views::ChecklistLine};
 
 /// A snapshot of where thieves may read, by all that this device knows.
 #[derive(Debug)]
@@ -65,15 +65,17 @@ impl Recovery {
                 return Ok(gate);
             }
             let checklist = self.checklist().await?;
-            // After a theft from the user, a topic is unsafe until its line on the checklist needs no more steps, and while
-            // it has a member who joined by an invite that the thief may have read.
+            // After a theft from the user, a topic is unsafe until its line on the checklist needs no more steps.
             if checklist.removed.iter().any(|device| !device.is_wiped) {
                 gate.robbed.insert(me);
-                let open = checklist
-                    .all_lines()
-                    .filter(|line| line.is_open() || !line.newcomers.is_empty());
+                let open = checklist.all_lines().filter(|line| line.is_open());
                 gate.exposed.extend(open.map(|line| (line.topic_id, me)));
             }
+            // Only the device that reported the theft names the people who may be the thief.
+            let names_people = |line: &ChecklistLine| !line.newcomers.is_empty();
+            let paired = self.list_paired_lines().await?.into_iter();
+            gate.exposed
+                .extend(paired.filter(names_people).map(|line| (line.topic_id, me)));
             // A topic is unsafe for a person whose removed device still has access to it, or whose devices have removed
             // each other there.
             gate.exposed.extend(
@@ -93,8 +95,9 @@ impl Recovery {
                 .extend(talks.iter().map(|talk| (talk.topic, talk.person)));
             let notices = self.notices();
             let offers = notices.list_offers().await?;
-            for PrivateTopic { topic, roster, .. } in self.devices.private_topics().await {
-                let id = topic.keys().id;
+            for topic in self.devices.private_topics().await {
+                let id = topic.id();
+                let roster = &topic.roster;
                 // A topic that its owner has recreated after a theft is unsafe even if the user chose to stay: the thief is
                 // still in it. So is one in which this device waits for a new member key, or for a first answer after a
                 // restore.
@@ -105,21 +108,17 @@ impl Recovery {
                 }
                 // The topic is also unsafe for people who are recovering from a loss: their request for a new member key is
                 // not confirmed yet, or their restored device does not know this one yet.
-                let requests =
-                    key_requests::list_received(self.ports.store.as_ref(), id, None).await?;
-                let askers = requests
-                    .iter()
-                    .filter(|event| open_request(event, &roster).is_some());
-                let back = askers
-                    .map(SignedEvent::author)
-                    .chain(roster.unknown_to.iter().copied());
+                let askers = self.list_askers(&topic).await?.into_iter();
+                let back = askers.chain(roster.unknown_to.iter().copied());
                 gate.exposed.extend(back.map(|person| (id, person)));
             }
             // Record the topics that replace others. The old topic no longer runs once the user has moved to the new one,
             // so its owner is looked up through the recorded moves.
             gate.new_topics
                 .extend(offers.iter().map(|offer| offer.new.id));
-            for (new, moved) in &self.list_moves().await?.0 {
+            let preferences = self.devices.preferences.reader().await?;
+            let told = preferences.moves_of_all_devices().await?.0;
+            for (new, moved) in told.iter().chain(&preferences.moves().await?.0) {
                 gate.new_topics.insert(*new);
                 gate.robbed.extend(
                     notices

@@ -1,16 +1,23 @@
-//! Moves a person, on all their devices, to the topic that an owner has founded in place of a stolen one (ADR 0076).
+//! Moves this device to the topic that an owner has founded in place of a stolen one (ADR 0076).
 //!
 //! When a thief has a private topic's owner key, the owner founds a new topic, and writes an *offer* into it: an entry
 //! that names the old one. If the user accepts, the new topic gets the old one's name, nickname and settings, and this
-//! device's key-value entries. The old one is renamed and stopped. The move is stored among the synced preferences, so
-//! the person's other devices follow it.
+//! device's key-value entries. The old one is renamed and stopped.
 //!
-//! A thief can offer a move too. So this module must never move anybody but the owner without asking. It must never
-//! leave the old topic either, so that the user can undo a move without a new invite.
+//! A thief can offer a move too, and can make one on the stolen device. So this module must never move unless the user
+//! has said yes on this device, or has recreated the topic here. It must never leave the old topic either, so that the
+//! user can undo a move without a new invite.
 
-use std::{collections::BTreeMap, sync::Arc, time::Duration};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+    time::Duration,
+};
 
-use kukuri_domain::{TopicId, TopicName, limits::TOPIC_NAME_CHARS_MAX, topic::Visibility};
+use kukuri_domain::{
+    AuthorId, TopicId, TopicName, limits::TOPIC_NAME_CHARS_MAX, topic::Visibility,
+};
+use kukuri_protocol::{json::record_key, safeguard::Safeguard};
 use tokio::{sync::Notify, time::sleep};
 
 use super::{Recovery, notices::Offer, record::TopicRecord, recreating::is_in};
@@ -18,15 +25,21 @@ use crate::{
     Failure,
     catalogue::problems::MoveProblem,
     engine::{
-        PrivateError, Stopped, TopicHandle,
+        PrivateError, TopicHandle,
         topic_names::{self, Naming},
     },
+    ports::{GroupChange, RecordKey},
     use_cases::{
         mailbox_record::{CHOICES, Choices},
         preferences::{Move, MoveList, Named, Nickname, TopicNames},
     },
     views::TopicEvent,
 };
+
+/// The moves to which the user has agreed before their offers arrived: the old topic, by the id of the new one.
+/// Expendable: without it the user is asked again.
+const AGREED: RecordKey<BTreeMap<TopicId, TopicId>> =
+    record_key("recovery/agreed-moves").expendable();
 
 /// What the name of the old topic ends with after a move.
 const OLD_SUFFIX: &str = "-old";
@@ -38,7 +51,7 @@ const PAUSE: Duration = Duration::from_millis(500);
 const RETRY: Duration = Duration::from_secs(5);
 
 impl Recovery {
-    /// Follows the moves that the user makes on any device, until the future is dropped.
+    /// Carries out what is left of the user's moves, until the future is dropped.
     pub(crate) async fn follow_moves(self) {
         let changed = Arc::new(Notify::new());
         self.engine.notify_on(may_change_moves, &changed);
@@ -59,11 +72,55 @@ impl Recovery {
     /// Moves to the new topic of an offer.
     pub(crate) async fn accept_move(&self, offer: &Offer) -> Result<(), Failure> {
         let _one_at_a_time = self.moving.lock().await;
+        self.forget_agreement(offer.new.id).await?;
+        // The node may have made an agreed move meanwhile.
+        if self.list_moves().await?.move_into(offer.new.id).is_some() {
+            return Ok(());
+        }
         self.begin_move(offer.old.id, offer.new.id, false).await?;
         self.stop_old_topic(offer.old.id).await?;
+        self.show_earlier_posts(offer.old.id, offer.new.id).await?;
         self.bring_values(offer.old.id, offer.new.id)
             .await
             .map(drop)
+    }
+
+    /// Records that the user wants to move from `old` when `new` offers that, and moves if it does already.
+    pub(crate) async fn agree_to_move(&self, old: TopicId, new: TopicId) -> Result<(), Failure> {
+        let agree = |agreed: &mut BTreeMap<TopicId, TopicId>| {
+            agreed.insert(new, old);
+        };
+        self.ports.book.update_record(AGREED, agree).await?;
+        self.make_agreed_moves().await
+    }
+
+    /// Makes the agreed moves whose offers have arrived.
+    async fn make_agreed_moves(&self) -> Result<(), Failure> {
+        for (new, old) in self.ports.book.record(AGREED).await?.unwrap_or_default() {
+            // Right after a start, this waits until the stored topics run.
+            self.engine.all_topics().await;
+            if self.ports.book.joined_topic(new).await?.is_none() {
+                self.forget_agreement(new).await?;
+            } else if self.notices().has_offer(new).await? {
+                let mut offers = self.notices().list_offers().await?.into_iter();
+                if let Some(offer) = offers.find(|it| (it.old.id, it.new.id) == (old, new)) {
+                    self.accept_move(&offer).await?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Forgets the agreed moves from or to a topic.
+    async fn forget_agreement(&self, topic: TopicId) -> Result<(), Failure> {
+        let book = &self.ports.book;
+        if book.record(AGREED).await?.is_some() {
+            let forget = |agreed: &mut BTreeMap<TopicId, TopicId>| {
+                agreed.retain(|new, old| *new != topic && *old != topic);
+            };
+            book.update_record(AGREED, forget).await?;
+        }
+        Ok(())
     }
 
     /// Undoes the move into `new`, and dismisses its offer. Returns the old topic.
@@ -81,7 +138,6 @@ impl Recovery {
         let shared = self.shared().await?;
         let preferences = &self.devices.preferences;
         preferences.set_move(shared.as_ref(), new, &undone).await?;
-        self.share_names(moved.old, new).await?;
         self.hand_over_settings(new, moved.old).await?;
         for offer in self.notices().list_offers().await? {
             if offer.new.id == new {
@@ -95,6 +151,7 @@ impl Recovery {
 
     /// Dismisses the warning that a topic was recreated and the offers to replace it, so that the user can write there.
     pub(crate) async fn stay(&self, topic: TopicId) -> Result<(), Failure> {
+        self.forget_agreement(topic).await?;
         let notices = self.notices();
         let offers = notices.list_offers().await?;
         let shared = self.shared().await?;
@@ -109,7 +166,7 @@ impl Recovery {
         self.devices.preferences.reader().await?.moves().await
     }
 
-    /// Records a move for all of this person's devices, and gives the new topic the old one's settings.
+    /// Records a move, and gives the new topic the old one's settings.
     ///
     /// Unless `keeps_names` is set, the new topic gets the old one's name too. The caller must hold the mutex
     /// `Recovery::moving`.
@@ -145,31 +202,29 @@ impl Recovery {
         let preferences = &self.devices.preferences;
         preferences.set_move(shared.as_ref(), new, &moved).await?;
         self.copy_mailbox(old, new).await?;
+        for topic in [old, new] {
+            self.devices.stop_syncing_name(topic).await?;
+        }
         self.give_names(new, &moved).await?;
-        self.share_names(old, new).await?;
         self.hand_over_settings(old, new).await
     }
 
-    /// Carries out the moves that the user chose on another device, and finishes interrupted ones.
+    /// Makes the agreed moves, finishes interrupted ones, and follows who has joined the new topics.
     ///
     /// Returns whether entries are still waiting to be copied, because a new topic has not synced yet.
     async fn carry_out_moves(&self) -> Result<bool, Failure> {
+        self.make_agreed_moves().await?;
         let _one_at_a_time = self.moving.lock().await;
         let moves = self.list_moves().await?;
         let mut has_values_due = false;
         for (new, moved) in &moves.0 {
+            if moved.is_undone {
+                continue;
+            }
             // Right after a start, this waits until the stored topics run.
             self.engine.all_topics().await;
             let old = moved.old;
-            if moved.is_undone {
-                // The user has undone the move on another device. Start the old topic again, unless they have moved
-                // from it once more.
-                let is_stopped = self.engine.stopped(old).await? == Some(Stopped::Moved);
-                if is_stopped && moves.moved_to(old).is_none() {
-                    self.restart_old(*new, moved).await?;
-                }
-                continue;
-            }
+            self.show_earlier_posts(old, *new).await?;
             if self.engine.topic(&old).is_some() {
                 // The device that recreated the topic keeps the old one running until every member has joined the new.
                 if let Some(recreated) = self.find_recreated(old).await? {
@@ -184,6 +239,44 @@ impl Recovery {
             has_values_due |= self.bring_values(old, *new).await?;
         }
         Ok(has_values_due)
+    }
+
+    /// Makes the store keep the old topic's posts of everybody who has joined the new one.
+    ///
+    /// The store hides the posts of people who never came in by the membership log. A thief with the owner key can undo
+    /// every invite, so the old topic's log no longer says who belongs.
+    async fn show_earlier_posts(&self, old: TopicId, new: TopicId) -> Result<(), Failure> {
+        let members = self.list_authors(new).await;
+        // Only a simulation switches the safeguard off.
+        let Some(members) = members.filter(|_| Safeguard::ShowEarlierPostsOfMembers.is_on()) else {
+            return Ok(());
+        };
+        // While the old topic runs, the thief can shut out more people. That changes this set too.
+        let let_in = &members - &self.list_authors(old).await.unwrap_or_default();
+        let book = self.ports.book.as_ref();
+        let mut record = TopicRecord::load(book, old).await?;
+        if record.let_in == let_in {
+            return Ok(());
+        }
+        let Some(stored) = book.group(old).await? else {
+            return Ok(());
+        };
+        let change = GroupChange {
+            let_in: let_in.iter().copied().collect(),
+            ..GroupChange::new(stored.group)
+        };
+        if book.change_group(change).await? {
+            for topic in [old, new].iter().filter_map(|id| self.engine.topic(id)) {
+                topic.announce(TopicEvent::Resync);
+            }
+        }
+        record.let_in = let_in;
+        Ok(record.store(book, stored.group).await?)
+    }
+
+    /// The people whose posts a topic keeps. `None` if it does not run.
+    async fn list_authors(&self, topic: TopicId) -> Option<BTreeSet<AuthorId>> {
+        Some(self.engine.running_roster(topic).await?.state.authors)
     }
 
     /// Stops the old topic, after recording that its entries are still to be copied and since when posts may be
@@ -280,14 +373,6 @@ impl Recovery {
         }
     }
 
-    /// Syncs the names of both topics as ordinary renames, which also devices that run an older version apply.
-    async fn share_names(&self, old: TopicId, new: TopicId) -> Result<(), Failure> {
-        for topic in [old, new].iter().filter_map(|id| self.engine.topic(id)) {
-            self.devices.rename(&topic, topic.name()).await?;
-        }
-        Ok(())
-    }
-
     /// Moves the nickname from one topic to the other, and copies whether it is muted and its notification level.
     async fn hand_over_settings(&self, from: TopicId, to: TopicId) -> Result<(), Failure> {
         let preferences = &self.devices.preferences;
@@ -353,7 +438,7 @@ fn with_old_suffix(name: &TopicName) -> TopicName {
     TopicName::kept(&(stem + OLD_SUFFIX)).expect("the start of a name and a word are a name")
 }
 
-/// Whether an event may mean that another device has moved, or that a member has joined the new topic.
+/// Whether an event may mean that an offer has arrived, or that a member has joined the new topic.
 fn may_change_moves(_: &TopicName, event: &TopicEvent) -> bool {
     matches!(
         event,

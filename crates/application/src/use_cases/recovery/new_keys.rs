@@ -8,18 +8,21 @@
 //! It decides from the membership logs each time, so a restart loses nothing. Must never act on a removal that it only
 //! read in a log: two devices would then both replace the key, and remove each other's new one.
 
+use std::collections::BTreeSet;
+
 use kukuri_domain::{AuthorId, DeviceId, SignedEvent, UnixMs, roster::KeyRequest, topic::GroupId};
 use kukuri_protocol::membership::Command;
 
 use super::Recovery;
 use crate::{
     Failure,
-    engine::{Roster, members::members, talks::all_talks},
+    engine::{Roster, key_requests, members::members, talks::all_talks},
     use_cases::{
-        device_record::{Record, SentRequest},
+        device_record::{Record, Removal, SentRequest},
         devices::{
             PrivateTopic,
-            lost_keys::{had_key, had_owner_key, is_exposed},
+            lost_keys::{had_key, had_owner_key, is_exposed, was_on_device},
+            own_keys::OwnKey,
             try_command,
         },
     },
@@ -87,7 +90,13 @@ impl Recovery {
         }
         let mut outcome = Ok(());
         for exposed in self.exposed_topics().await? {
-            if !is_reported_here(&record, &exposed.topic) {
+            // A key that only came in under this person's identity may be another device's answer to the same theft.
+            // Two devices must not remove each other's keys unasked, so only the user returns because of such a key.
+            let is_stolen = match exposed.case {
+                Case::Return => was_on_device,
+                _ => had_key,
+            };
+            if !is_reported_here(&record, &exposed.topic, is_stolen) {
                 continue;
             }
             outcome = outcome.and(match exposed.case {
@@ -118,6 +127,17 @@ impl Recovery {
             Some(Exposed { topic, case })
         });
         Ok(exposed.collect())
+    }
+
+    /// Lists the people whose request for a new key waits for an admin of the topic.
+    pub(super) async fn list_askers(
+        &self,
+        topic: &PrivateTopic,
+    ) -> Result<BTreeSet<AuthorId>, Failure> {
+        let store = self.ports.store.as_ref();
+        let mut requests = key_requests::list_received(store, topic.id(), None).await?;
+        requests.retain(|event| open_request(event, &topic.roster).is_some());
+        Ok(requests.iter().map(SignedEvent::author).collect())
     }
 
     /// Publishes the request for a new key, unless the topic still holds it.
@@ -183,13 +203,15 @@ fn last_theft(record: &Record, me: DeviceId) -> Option<UnixMs> {
     last.filter(|_| is_reported)
 }
 
-/// Whether a device whose theft the user reported here had a member key of the topic that is still valid.
-fn is_reported_here(record: &Record, topic: &PrivateTopic) -> bool {
-    record.removed.iter().any(|(device, removal)| {
+/// Whether a theft that the user reported here includes a member key of the topic that is still valid.
+fn is_reported_here(
+    record: &Record,
+    topic: &PrivateTopic,
+    is_stolen: fn(&Record, DeviceId, &Removal, &OwnKey) -> bool,
+) -> bool {
+    record.reported_thefts().any(|(device, removal)| {
         let mut keys = topic.own.keys.values();
-        record.reported.contains(device)
-            && !removal.is_wiped()
-            && keys.any(|key| key.is_in && had_key(record, *device, removal, key))
+        keys.any(|key| key.is_in && is_stolen(record, device, removal, key))
     })
 }
 

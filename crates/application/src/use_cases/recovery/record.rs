@@ -5,9 +5,9 @@
 //! in sync with a member, which a node otherwise forgets at each start. When the user moves to the new topic, that
 //! tells since when posts of the old one may be missing, and the record then also tracks what the move has left to do.
 
-use std::{sync::Arc, time::Duration};
+use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
-use kukuri_domain::{TopicId, TopicName, UnixMs, topic::GroupId};
+use kukuri_domain::{AuthorId, TopicId, TopicName, UnixMs, topic::GroupId};
 use kukuri_protocol::json::record_key;
 use serde::{Deserialize, Serialize};
 use tokio::{
@@ -50,6 +50,9 @@ pub(super) struct TopicRecord {
     pub(super) missing_since: Option<UnixMs>,
     /// Whether this device has moved to the new topic, and has yet to copy its key-value entries there.
     pub(super) has_values_due: bool,
+    /// The members of the new topic for whom the store was last told to keep their posts of this one.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub(super) let_in: BTreeSet<AuthorId>,
 }
 
 impl TopicRecord {

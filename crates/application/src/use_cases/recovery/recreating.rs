@@ -45,6 +45,9 @@ pub(crate) struct Recreated {
     pub(crate) is_complete: bool,
     /// Those of the missing whom this device did not know when the theft was reported. The thief may have invited them.
     pub(crate) newcomers: BTreeSet<AuthorId>,
+    /// The people who were members when the theft was reported, and are neither missing nor in the new topic. The thief
+    /// may have removed them, or the owner did after her backup.
+    pub(crate) removed: Vec<AuthorId>,
 }
 
 impl Recovery {
@@ -61,7 +64,7 @@ impl Recovery {
         }
         let roster = self.engine.roster(old_id).await?.unwrap_or_default();
         let people = roster.others(self.ports.identity.author());
-        let known = self.reports().find_or_make(old_id, &roster).await?.people;
+        let report = self.reports().find_or_make(old_id, &roster).await?;
         let naming = Naming::Like(name.clone());
         let new = self.engine.found_as(&name, naming).await?;
         let new = new.keys().id;
@@ -77,7 +80,8 @@ impl Recovery {
                 new,
                 people,
                 skipped: BTreeSet::new(),
-                known,
+                known: report.people,
+                members: report.members,
             };
             record.recreations.insert(old_id, recreation);
         });
@@ -130,7 +134,11 @@ impl Recovery {
         people.extend(recreation.people);
         // A device that was restored from a backup and has met nobody since cannot tell whether the topic had members.
         let knows_members = !people.is_empty() || came.len() > 1 || !old.is_unanswered;
-        people.retain(|person| !came.contains(person) && !recreation.skipped.contains(person));
+        let is_awaited =
+            |person: &AuthorId| !came.contains(person) && !recreation.skipped.contains(person);
+        people.retain(is_awaited);
+        let removed = recreation.members.difference(&people).copied();
+        let removed = removed.filter(is_awaited).collect();
         let mut names = self.ports.book.private_names().await?.into_iter();
         let latest = names.rfind(|(id, _)| *id == old_id);
         Ok(Some(Recreated {
@@ -138,6 +146,7 @@ impl Recovery {
             old_name: latest.map_or(recreation.old_name, |(_, name)| name),
             new,
             is_complete: people.is_empty() && knows_members,
+            removed,
             newcomers: &people - &recreation.known,
             missing: people.into_iter().collect(),
         }))

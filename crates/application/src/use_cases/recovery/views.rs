@@ -169,18 +169,17 @@ impl Stored {
                 .map(|post| post.event.id())
                 .chain(quoted.map(|quote| quote.id));
             let own = self.store.written_here(old, ids.collect()).await?;
-            // A post is doubtful if its author wrote a notice, and it arrived, is dated or was edited after the theft
-            // was reported. Only an edit counts against a post of this device, or against the post that accompanies the
-            // notice.
+            // A post is doubtful if its author wrote a notice, and it arrived or is dated after the theft was reported.
+            // That does not count against a post of this device, or the one that accompanies the notice. Any edit
+            // counts, because the thief chooses its time.
             let is_doubtful = |post: &PostView| {
                 let is_harmless =
                     own.contains(&post.event.id()) || Self::is_move_warning(post.event.content());
                 let came_at = (!is_harmless).then(|| post.received_at.max(post.event.order().at()));
-                let changed_at = came_at.max(post.edited.as_ref().map(|edit| edit.at));
                 let mut theirs = notices
                     .iter()
                     .filter(|notice| notice.by == post.author.pubkey);
-                theirs.any(|notice| changed_at >= Some(notice.doubts_since()))
+                theirs.any(|notice| post.edited.is_some() || came_at >= Some(notice.doubts_since()))
             };
             for post in posts.iter_mut().filter(|post| holder(post) == old) {
                 post.is_doubtful = is_doubtful(post);

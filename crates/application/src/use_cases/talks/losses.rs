@@ -7,6 +7,8 @@
 
 use std::collections::BTreeSet;
 
+use kukuri_domain::{AuthorId, roster::InviteKey, topic::GroupId};
+
 use super::{Talks, carriers::Route, joined::Phase};
 use crate::{
     Failure,
@@ -77,5 +79,23 @@ impl Talks {
             }
         }
         Ok(is_waiting)
+    }
+
+    /// Lists the unanswered talks that replace an earlier one, each with its other person and its invite. That person
+    /// asks for the invite's safety words before they accept.
+    pub(crate) async fn list_renewed(
+        &self,
+    ) -> Result<Vec<(AuthorId, GroupId, InviteKey)>, Failure> {
+        let all = all_talks(self.ports.store.as_ref()).await?;
+        let is_renewed = |talk: &Talk| {
+            let mut others = all.iter().filter(|other| other.topic != talk.topic);
+            others.any(|other| other.person == talk.person)
+        };
+        let joined = self.list_joined(is_renewed).await?;
+        let renewed = joined.iter().filter_map(|it| {
+            let (group, invite) = it.unanswered_invite()?;
+            Some((it.talk.person, group, invite))
+        });
+        Ok(renewed.collect())
     }
 }

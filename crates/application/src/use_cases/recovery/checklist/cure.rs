@@ -5,9 +5,10 @@
 //! has to be recreated. Must never answer `ShutOut` while a removed device still has access, or a thief has a member
 //! key that is still valid. This module does no I/O.
 
-use kukuri_domain::{AuthorId, DeviceId};
+use kukuri_domain::{AuthorId, DeviceId, TopicId};
 
 use crate::{
+    engine::{Roster, talks::Talk},
     use_cases::{
         device_record::{Record, Removal},
         devices::{
@@ -28,9 +29,20 @@ pub(super) struct TopicFacts<'a> {
     pub(super) has_owner_key: bool,
 }
 
+impl<'a> TopicFacts<'a> {
+    pub(super) fn of(topic: TopicId, own: &'a OwnKeys, roster: &Roster, talks: &[Talk]) -> Self {
+        let talk = talks.iter().find(|talk| talk.topic == topic);
+        Self {
+            own,
+            talk_with: talk.map(|talk| talk.person),
+            has_owner_key: roster.has_owner_key,
+        }
+    }
+}
+
 /// Returns the most urgent step for any removed device, judged only by this device's copy of the membership log.
 ///
-/// `evidence` then checks whether other members know of the removal too.
+/// `evidence` or `theft` then checks whether other members know of the removal too.
 pub(super) fn cure(record: &Record, topic: &TopicFacts<'_>) -> Cure {
     let removed = record.removed.iter();
     let cures = removed.map(|(device, removal)| cure_for(record, *device, removal, topic));
@@ -38,7 +50,12 @@ pub(super) fn cure(record: &Record, topic: &TopicFacts<'_>) -> Cure {
 }
 
 /// Chooses the step for one removed device.
-fn cure_for(record: &Record, device: DeviceId, removal: &Removal, topic: &TopicFacts<'_>) -> Cure {
+pub(super) fn cure_for(
+    record: &Record,
+    device: DeviceId,
+    removal: &Removal,
+    topic: &TopicFacts<'_>,
+) -> Cure {
     // Unless the device was wiped, a thief may have its keys, and those that are still valid must be replaced.
     if !removal.is_wiped() {
         let keys = topic.own.keys.values();

@@ -1,14 +1,13 @@
-//! Decides whether a topic on the checklist for a lost device is done, by who else has *heard* of the removal.
+//! Decides which topics are on the checklist, and ticks the line of a wiped device by who has *heard* of the removal.
 //!
 //! A member has heard once their device has compared its membership log with this one after the removal. Such a member
 //! is a *witness*. A topic's line on the checklist must never be marked as done by this device's log alone, which after
-//! a restore may be older than every other member's. Nor may it be done while an invite that a thief may have read can
-//! still be used.
+//! a restore may be older than every other member's. A stolen device needs more, which `theft` asks for.
 
 use std::collections::BTreeSet;
 
 use kukuri_domain::{
-    AuthorId, DeviceId, EventId, UnixMs,
+    AuthorId, DeviceId, UnixMs,
     roster::{Act, Log},
 };
 use kukuri_protocol::{
@@ -16,16 +15,14 @@ use kukuri_protocol::{
     safeguard::Safeguard,
 };
 
-use super::exposed_invites::ExposedInvites;
 use crate::{
     Failure,
-    engine::{Roster, members},
+    engine::Roster,
     use_cases::{
         device_record::{Record, Removal},
         devices::{PrivateTopic, lost_keys::is_from_before, try_command},
-        recovery::all_clear::code_of,
     },
-    views::{AuthorView, ChecklistLine, Cure, LogWhat, OpenInvites, Role},
+    views::{AuthorView, ChecklistLine, Cure},
 };
 
 /// Makes each topic on the checklist ask its members until they have heard of the removed devices.
@@ -73,60 +70,26 @@ fn is_powerless(record: &Record, device: DeviceId, removal: &Removal) -> bool {
     record.is_limited(device) && !removal.loss.is_some_and(|loss| loss.had_owner_keys)
 }
 
-/// Adds to a line the people who joined by an invite that a thief may have read. If no step is left, it also adds who
-/// has heard of the removal.
-///
-/// The cure becomes `KeepRunning` while nobody has heard, or while an invite from before the theft can still be used.
+/// Adds who has heard of the removal to a line without a step. The cure becomes `KeepRunning` while nobody has.
 pub(super) fn add_evidence(
     line: &mut ChecklistLine,
     record: &Record,
-    topic: &PrivateTopic,
+    roster: &Roster,
     me: AuthorId,
-    dismissed: &BTreeSet<EventId>,
 ) {
-    let roster = &topic.roster;
-    let exposed = ExposedInvites::find(record, roster, &topic.own, me, dismissed);
-    let newcomers = BTreeSet::from_iter(exposed.newcomers.keys().copied());
-    line.newcomers = newcomers.iter().copied().map(AuthorView::from).collect();
-    line.all_clear = (!newcomers.is_empty()).then(|| code_of(&exposed.list_joins()));
-    let removed_at = last_removal(record.removed.values());
-    // Witnesses matter only once no step is left. The safeguard is always on, except in simulations.
-    if line.cure != Cure::ShutOut || !Safeguard::TickOnEvidence.is_on() {
+    // Only a simulation switches this safeguard off.
+    if !Safeguard::TickOnEvidence.is_on() {
         return;
     }
-    let witnessed = &roster.witnessed;
-    // Somebody who joined by such an invite may be the thief, so they cannot be a witness.
-    let others = &roster.others(me) - &newcomers;
-    // The topic's witnesses count only if the topic was asking them about every removed device.
-    let mut heard: BTreeSet<AuthorId> = BTreeSet::new();
-    if record
-        .removed
-        .keys()
-        .all(|id| witnessed.devices.contains(id))
-    {
-        heard.extend(&witnessed.people);
+    let others = roster.others(me);
+    let mut heard = BTreeSet::new();
+    if is_asking_about_all(record, roster) {
+        heard = &roster.witnessed.people & &others;
     }
-    if !roster.is_in {
-        heard.extend(removers(roster, me, removed_at));
-    }
-    heard.retain(|person| others.contains(person));
-    // Count the waiting time from the latest statement: the member key may have been removed weeks after the device.
-    let written = witnessed.statements.iter();
-    let written = written.filter_map(|id| roster.written_at.get(id).copied());
-    let is_old = is_long_ago(written.fold(removed_at, UnixMs::max), roster.at);
+    let is_old = has_waited_long(record, roster);
     if heard.is_empty() {
-        (line.cure, line.is_quiet) = (Cure::KeepRunning, is_old);
-    }
-    // Revoking invites shuts out everybody whose `Join` this device has not seen yet. So suggest that only after it has
-    // compared logs with another member.
-    let has_compared = !heard.is_empty() || others.is_empty() && !roster.is_unanswered;
-    if roster.is_in && has_compared && !exposed.invites.is_empty() {
         line.cure = Cure::KeepRunning;
-        line.is_quiet = false;
-        line.open_invites = Some(open_invites(roster, exposed.invites.len(), me));
-    } else if exposed.has_unheard_revocation {
-        line.cure = Cure::KeepRunning;
-        heard.clear();
+        line.is_quiet = is_old;
     }
     if !is_old {
         let unheard = others.difference(&heard).copied();
@@ -135,16 +98,20 @@ pub(super) fn add_evidence(
     line.heard = heard.into_iter().map(AuthorView::from).collect();
 }
 
-/// Says how many exposed invites can still be used, and who can revoke them.
-fn open_invites(roster: &Roster, count: usize, me: AuthorId) -> OpenInvites {
-    let members = members::members(roster).members.into_iter();
-    let admins = members.filter(|member| member.role != Role::Member);
-    let (own, others): (Vec<_>, Vec<_>) = admins.partition(|admin| admin.author.pubkey == me);
-    OpenInvites {
-        count,
-        can_revoke: !own.is_empty() && roster.has_member_key,
-        admins: others.into_iter().map(|admin| admin.author).collect(),
-    }
+/// Whether the topic is asking about every removed device. Otherwise its witnesses do not count.
+pub(super) fn is_asking_about_all(record: &Record, roster: &Roster) -> bool {
+    let mut removed = record.removed.keys();
+    removed.all(|id| roster.witnessed.devices.contains(id))
+}
+
+/// Whether the topic has waited for its witnesses for 30 days.
+///
+/// The time counts from the latest statement, because the member key may have been removed weeks after the device.
+pub(super) fn has_waited_long(record: &Record, roster: &Roster) -> bool {
+    let written = roster.witnessed.statements.iter();
+    let written = written.filter_map(|id| roster.written_at.get(id).copied());
+    let removed_at = last_removal(record.removed.values());
+    is_long_ago(written.fold(removed_at, UnixMs::max), roster.at)
 }
 
 /// The time of the latest of these removals.
@@ -155,18 +122,4 @@ pub(super) fn last_removal<'a>(removals: impl Iterator<Item = &'a Removal>) -> U
 /// Whether the time `at` is so long ago that the node no longer waits for members to hear of what happened then.
 pub(super) fn is_long_ago(at: UnixMs, now: UnixMs) -> bool {
     at.0.saturating_add(UNHEARD_MS) <= now.0
-}
-
-/// Lists the people who have removed `me` from the topic since that time.
-///
-/// A device that has lost its access cannot compare logs with them, but their removal of the user shows that they know
-/// of the loss.
-fn removers(roster: &Roster, me: AuthorId, since: UnixMs) -> impl Iterator<Item = AuthorId> {
-    let log = members::log(roster).log.into_iter();
-    let removals = log.filter(move |entry| {
-        matches!(&entry.what, LogWhat::Removed { member: Some(member) } if member.pubkey == me)
-            && !entry.is_void
-            && entry.at.secs() >= since.secs()
-    });
-    removals.filter_map(|entry| Some(entry.by?.pubkey))
 }

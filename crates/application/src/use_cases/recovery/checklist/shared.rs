@@ -26,14 +26,21 @@ use crate::{
 /// The most lines that one device publishes, so that they fit into one entry.
 const SHARED_LINES_MAX: usize = 64;
 
+/// The most people in each list of a published line. In a young topic, a line names every member.
+const SHARED_PEOPLE_MAX: usize = 4;
+
 /// Converts the unfinished lines into the JSON that this device publishes, without the fields that are only local.
 pub(super) fn to_share(lines: Vec<ChecklistLine>) -> Result<Vec<Value>, Failure> {
     let open = lines.into_iter().filter(ChecklistLine::is_open);
-    let shared = open.take(SHARED_LINES_MAX).map(|line| {
+    let shared = open.take(SHARED_LINES_MAX).map(|mut line| {
+        line.heard.truncate(SHARED_PEOPLE_MAX);
+        line.newcomers.truncate(SHARED_PEOPLE_MAX);
         let line = ChecklistLine {
             unheard: Vec::new(),
             is_quiet: false,
+            named: Vec::new(),
             all_clear: None,
+            can_end: false,
             ..line
         };
         serde_json::to_value(line).map_err(Failure::unexpected)
@@ -65,8 +72,21 @@ impl Recovery {
         known
     }
 
-    /// Lists the unfinished lines of the paired devices, for topics in which this device knows no membership of the
-    /// user.
+    /// Lists the unfinished lines of the paired devices, also for the topics that this device knows.
+    pub(in crate::use_cases::recovery) async fn list_paired_lines(
+        &self,
+    ) -> Result<Vec<ChecklistLine>, Failure> {
+        let Some(shared) = self.devices.shared().await? else {
+            return Ok(Vec::new());
+        };
+        let record = self.devices.record().await?;
+        let entries = self.devices.entries(&shared).await?;
+        let paired = self.lines_elsewhere(&record, &shared, &entries, &[]);
+        Ok(paired.into_iter().flat_map(|it| it.lines).collect())
+    }
+
+    /// Lists the unfinished lines of the paired devices, except for those of `topics` in which this device knows a
+    /// membership of the user.
     pub(super) fn lines_elsewhere(
         &self,
         record: &Record,

@@ -1,9 +1,9 @@
-//! The requests that remove a lost device, and that list the user's devices.
+//! The requests that remove a lost device, list the user's devices, and end a line of the checklist.
 //!
 //! The list includes the *checklist*, which says what each private topic still needs until a removed device is shut out
 //! of it.
 
-use kukuri_domain::PeerId;
+use kukuri_domain::{PeerId, TopicRef};
 
 use crate::{
     Failure,
@@ -11,7 +11,7 @@ use crate::{
         context::{Running, apart},
         lookup::people::NameCache,
     },
-    views::{DeviceRemovedView, Loss, OwnDevicesView},
+    views::{DeviceRemovedView, Loss, OwnDevicesView, RenewedTalkView},
 };
 
 impl Running {
@@ -33,6 +33,12 @@ impl Running {
         Ok(removed)
     }
 
+    pub(crate) async fn end_line(&self, topic: &TopicRef) -> Result<(), Failure> {
+        let topic = self.stored.find_readable(topic).await?.id;
+        let recovery = self.recovery.clone();
+        apart(async move { recovery.end_line(topic).await }).await
+    }
+
     pub(crate) async fn list_own_devices(&self) -> Result<OwnDevicesView, Failure> {
         // A node that was started for this request may not have asked for new member keys yet, so catch up first.
         let recovery = self.recovery.clone();
@@ -45,6 +51,14 @@ impl Running {
             // After a loss, the last step of the checklist is a backup that has the present keys.
             list.is_backed_up = schedule.backups.has_all_keys().await?;
         }
+        if list.removed.iter().any(|device| !device.is_wiped) {
+            for (person, group, invite) in self.talks.list_renewed().await? {
+                list.renewed_talks.push(RenewedTalkView {
+                    with: self.stored.get_author(person).await?,
+                    words: self.stored.safety_words.get(group, invite).await?,
+                });
+            }
+        }
         // The rest fills in the display name of every person whom the checklist mentions.
         let lines = list.lines.iter_mut();
         let hearers = lines.flat_map(|line| {
@@ -53,7 +67,12 @@ impl Running {
                 .iter_mut()
                 .flat_map(|open| &mut open.admins);
             let members = line.heard.iter_mut().chain(&mut line.unheard);
-            members.chain(&mut line.newcomers).chain(admins)
+            let named = line.named.iter_mut();
+            let named = named.flat_map(|it| it.invited_by.iter_mut().chain([&mut it.person]));
+            members
+                .chain(&mut line.newcomers)
+                .chain(named)
+                .chain(admins)
         });
         let owners = list.still_in.iter_mut().map(|device| &mut device.person);
         let disputes = list.disputes.iter_mut();

@@ -85,6 +85,18 @@ impl Running {
         self.load_topic_view(&by_id(new)).await
     }
 
+    /// Records the user's yes to a move whose offer may not have arrived yet.
+    pub(crate) async fn agree_to_move(
+        &self,
+        new: &TopicRef,
+        old: &TopicRef,
+    ) -> Result<(), Failure> {
+        let new = self.stored.find_topic(new).await?.id;
+        let old = self.stored.find_topic(old).await?.id;
+        let recovery = self.recovery.clone();
+        apart(async move { recovery.agree_to_move(old, new).await }).await
+    }
+
     pub(crate) async fn undo_move(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
         let found = self.stored.find_readable(topic).await?;
         let list = self.recovery.list_moves().await?;

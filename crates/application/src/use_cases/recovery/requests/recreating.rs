@@ -104,6 +104,7 @@ impl Running {
             topic_id: recreated.new.keys().id,
             newcomers: newcomers.cloned().collect(),
             missing,
+            removed: self.stored.name_authors(&recreated.removed).await?,
             old_topic_id: Some(recreated.old_id),
             is_finished: recreated.missing.is_empty()
                 && self.engine.topic(&recreated.old_id).is_none(),
