@@ -42,6 +42,15 @@ fn devices(home: &Home) -> Value {
     json_of(home, &["device", "list"])
 }
 
+/// Gives the all-clear for the people whom the line of #family names, which in a young topic is everybody.
+fn give_all_clear(home: &Home) {
+    let lines = devices(home)["checklist"]["lines"].take();
+    let mut lines = lines.as_array().expect("a list").iter();
+    let line = lines.find(|line| line["topic"] == "family");
+    let code = line.expect("a line")["all_clear"].as_str().expect("a code");
+    ok(home, &["topic", "members", "family", "--all-clear", code]);
+}
+
 fn count(list: &Value) -> usize {
     list.as_array().expect("a list").len()
 }
@@ -72,12 +81,13 @@ fn slow_a_thief_does_not_come_back_with_the_person_who_was_robbed() {
     ok(&ken, &["device", "remove", "phone", "--yes"]);
     let checklist = devices(&ken)["checklist"].take();
     assert_eq!(checklist["lines"][0]["cure"]["what"], "ask_admin");
-    assert_eq!(count(&checklist["unpaired"]), 1);
+    assert_eq!(count(&checklist["unpaired"]), 0);
     ok(&mika, &["topic", "remove", "family", "ken", "--yes"]);
     accept(&ken, &ticket(&mika, &["--once"]), &[]).check(0, &[]);
     ok(&mika, &["post", "family", "safe again"]);
     until("Ken reads", || texts(&ken, "family") == ["safe again"]);
 
+    give_all_clear(&ken);
     until("the line is ticked", || {
         devices(&ken)["checklist"]["lines"][0]["cure"]["what"] == "shut_out"
     });
@@ -116,6 +126,7 @@ fn slow_five_words_replace_a_stolen_key() {
     let typed = words.to_uppercase();
     ok(&mika, &confirm(&typed));
     assert!(!status().contains("lost a device"));
+    give_all_clear(&ken);
     until("the line is ticked", || {
         line()["cure"]["what"] == "shut_out"
     });
@@ -194,6 +205,7 @@ fn slow_a_script_removes_a_server_without_giving_up_the_topic() {
 
     ok(&mika, &["device", "remove", "phone", "--yes"]);
     let list = || ok(&mika, &["device", "list"]).out;
+    give_all_clear(&mika);
     until("Ken's invite is the last open one", || {
         list().contains("[ ] #family: the thief may have read invites")
     });
@@ -310,6 +322,7 @@ fn slow_one_command_begins_a_talk_anew_that_is_newer_than_the_backup() {
         .expect("a line");
     let words = line["replacement"]["words"].as_str().expect("five words");
     ok(&oma, &["topic", "confirm", "family", "ken", words]);
+    give_all_clear(&ken);
     until("she is asked", || is_asked(&oma));
 }
 
@@ -372,4 +385,73 @@ fn slow_after_a_theft_a_public_topic_carries_a_request_only_with_its_flag() {
         );
         ok(&mika, &[args, &["--through-public"]].concat());
     }
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_checklist_names_a_thiefs_profile_and_waits_for_every_device() {
+    let (mika, _mika) = owner();
+    let laptop = member(&mika, "hana");
+    let _laptop = up(&laptop);
+    let _baba = member(&mika, "baba");
+    ok(&mika, &["topic", "admin", "family", "hana"]);
+    let (hana, _hana) = phone_of(&laptop, "--full");
+    ok(&laptop, &["device", "rename", "laptop"]);
+    let oma = member(&laptop, "oma");
+    let _oma = up(&oma);
+    let list = || ok(&hana, &["device", "list"]).out;
+    until("her phone knows the laptop, and has its key", || {
+        list().contains("laptop") && members(&hana)["access"] == "admin"
+    });
+
+    ok(&hana, &["device", "remove", "laptop", "--yes"]);
+    let line = || devices(&hana)["checklist"]["lines"][0].take();
+    let words = line()["replacement"]["words"].take();
+    until("Mika is told", || {
+        ok(&mika, &["status"]).out.contains("hana lost a device")
+    });
+    let words = words.as_str().expect("five words");
+    ok(&mika, &["topic", "confirm", "family", "hana", words]);
+    until("the line names the thief's profile", || {
+        let list = list();
+        let is_named = |it: &str| it.contains("oma (") && it.contains("invited by hana");
+        list.contains("[ ] #family: check who came in") && list.lines().any(is_named)
+    });
+    says(&hana, &["device", "list", "--end-line", "family"]).check(9, &["no line"]);
+
+    ok(&mika, &["topic", "remove", "family", "oma", "--yes"]);
+    until("the profile is gone", || !list().contains("oma ("));
+    give_all_clear(&hana);
+    until("the line waits for Baba", || {
+        list().contains("[~] #family: shut out for mika; baba has not heard")
+    });
+    let ended = ok(&hana, &["device", "list", "--end-line", "family"]).out;
+    assert!(ended.contains("#family: ended by you"), "{ended}");
+    assert_eq!(count(&line()["unheard"]), 1);
+    assert_eq!(line()["is_ended"], true);
+}
+
+#[cfg(unix)]
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_warned_member_is_asked_once_to_join_and_move() {
+    use crate::terminal::Terminal;
+
+    let (mika, _mika) = owner();
+    let ken = member(&mika, "ken");
+    let _ken = up(&ken);
+    let remade = ok(&mika, &["topic", "recreate", "family"]).out;
+    let invite = remade.lines().find(|line| line.starts_with("kukuri1"));
+    until("Ken is warned", || {
+        ok(&ken, &["status"]).out.contains("mika has recreated it")
+    });
+    let file = ken.beside("invite");
+    std::fs::write(&file, invite.expect("an invite")).expect("written");
+    let file = file.display().to_string();
+    let mut terminal = Terminal::start(&mut ken.kukuri(&["topic", "accept", &file]));
+    terminal.wait_for("Join and move? [y/N] ");
+    terminal.press("y\r");
+    assert_eq!(terminal.end(), Some(0));
+    until("Ken has moved", || topics(&ken) == ["family private"]);
+    ok(&ken, &["post", "family", "after"]);
 }

@@ -123,6 +123,12 @@ stories! {
     TellOfGaps for 40: a_member_comes_after_five_weeks,
     GateSealedEvents for 38: the_owner_presses_invite_after_a_theft,
     CopyOnlyWhatWasHere for 39: a_thiefs_profile_writes_after_the_report,
+    NameNewcomers for 43: an_admins_thief_invites_a_profile,
+    AwaitEveryDevice for 43: a_members_second_device_stays_away,
+    MoveOnEachDevice for 44: the_thief_recreates_the_topic_first,
+    KeepLinesOfLeftTopics for 44: the_thief_leaves_the_topic,
+    SpareDuringKeyRequest for 45: the_thief_deletes_after_the_report,
+    ShowEarlierPostsOfMembers for 46: the_thief_undoes_every_invite,
     EraseEnded for 41: posts_end_while_everybody_sleeps,
     RequireSecondClock for 42: a_clock_is_a_year_past_the_timer,
 }
@@ -165,21 +171,6 @@ fn slow_a_clock_is_a_year_ahead() {
 #[ignore = "slow: cargo xtask test slow"]
 fn slow_a_lost_phone_invites_and_leaves() {
     play(include_str!("stories/a_lost_phone_invites_and_leaves.txt"));
-}
-
-/// Stories of a thief who runs only ordinary commands.
-#[rstest]
-#[case(include_str!("stories/an_admins_thief_invites_a_profile.txt"))]
-#[case(include_str!("stories/a_members_second_device_stays_away.txt"))]
-#[case(include_str!("stories/the_thief_recreates_the_topic_first.txt"))]
-#[case(include_str!("stories/the_thief_leaves_the_topic.txt"))]
-#[case(include_str!("stories/the_thief_deletes_after_the_report.txt"))]
-#[case(include_str!("stories/the_thief_undoes_every_invite.txt"))]
-#[ignore = "slow: cargo xtask test slow"]
-fn slow_the_promise_holds(#[case] story: &str) {
-    let mut acts = lines(story);
-    acts.retain(|line| !line.starts_with("expect "));
-    play(&acts.join("\n"));
 }
 
 /// Stories of files, whose rules are no safeguards.

@@ -4,7 +4,6 @@
 
 mod deletions;
 mod evidence;
-mod exposed_invites;
 mod gate;
 mod losses;
 mod moves;
@@ -12,6 +11,7 @@ mod new_keys;
 mod small_stack;
 mod talks;
 mod thieves;
+mod ticks;
 
 use std::time::Duration;
 

@@ -4,7 +4,7 @@ use kukuri_application::views::{ChecklistLine, LineState};
 
 use super::{meetings::Group, *};
 
-/// For so long a line names the people who have not heard, in minutes.
+/// For so long the line of a wiped device names the people who have not heard, in minutes.
 const UNHEARD_MINUTES: u64 = 30 * 24 * 60;
 
 impl Simulation {
@@ -36,14 +36,29 @@ impl Simulation {
             self.record_tick(device, line);
             self.check_promise()?;
             for lost in &self.model.devices[&device].has_removed {
-                self.check_tick(device, line, *lost)?;
-                self.check_no_invite_is_open(device, line.topic_id, *lost)?;
+                self.check_is_out(device, line, *lost)?;
+                // Only the device that has reported a loss vouches for more. A tick is stored, so it says who had
+                // heard when it was made.
+                if self.promise.reports.contains(&(device, *lost))
+                    && !self
+                        .promise
+                        .checked_ticks
+                        .contains(&(device, line.topic_id, *lost))
+                {
+                    self.check_who_has_heard(device, line, *lost)?;
+                    self.check_no_invite_is_open(device, line.topic_id, *lost)?;
+                }
+                if line.state() == LineState::Done {
+                    self.promise
+                        .checked_ticks
+                        .insert((device, line.topic_id, *lost));
+                }
             }
         }
         Ok(())
     }
 
-    fn check_tick(&self, device: Device, line: &ChecklistLine, lost: Device) -> Checked {
+    fn check_is_out(&self, device: Device, line: &ChecklistLine, lost: Device) -> Checked {
         let id = line.topic_id;
         let peer = self.world.peers[&lost];
         let roster = self.disks[&device].roster(id, &self.statements);
@@ -57,7 +72,14 @@ impl Simulation {
             !has_place && !has_key,
             "{device} calls {lost} shut out of {title} (place: {has_place}, key: {has_key})"
         );
-        let removals = roster.removals_of(peer);
+        Ok(())
+    }
+
+    fn check_who_has_heard(&self, device: Device, line: &ChecklistLine, lost: Device) -> Checked {
+        let roster = self.disks[&device].roster(line.topic_id, &self.statements);
+        let roster = roster.expect("it has a line");
+        let title = self.title(line.topic_id);
+        let removals = roster.removals_of(self.world.peers[&lost]);
         let has_heard = |person: Person| {
             let mut removals = removals.iter();
             removals.len() == 0 || removals.any(|id| self.received.contains(&(person, *id)))
@@ -67,14 +89,21 @@ impl Simulation {
             .iter()
             .map(|one| self.world.person_of(one.pubkey));
         let heard: Vec<Person> = heard.filter(|one| *one != device.person).collect();
+        // After a theft, somebody whose other device has not answered counts as unheard.
+        let mut answered = line.heard.iter().chain(&line.unheard);
+        let has_witness = answered.any(|one| {
+            let person = self.world.person_of(one.pubkey);
+            person != device.person && has_heard(person)
+        });
         ensure!(
             5,
-            !heard.is_empty() && heard.iter().all(|one| has_heard(one)),
+            has_witness && heard.iter().all(|one| has_heard(one)),
             "{device} ticks {title} for {heard:?}, who have not heard of {lost}"
         );
         // A device can tell the age of a removal only by its own clock.
         let minutes = World::minutes_at(self.world.now_at(device));
-        let is_recent = minutes < self.removed_at[&lost] + UNHEARD_MINUTES;
+        let is_recent = !self.model.devices[&lost].is_gone
+            || minutes < self.removed_at[&lost] + UNHEARD_MINUTES;
         for (person, author) in &self.world.authors {
             let mut places = roster.state.places_of(*author);
             let is_in = *person != device.person && places.any(|it| roster.counts(it.member));

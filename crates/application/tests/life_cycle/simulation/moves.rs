@@ -204,25 +204,23 @@ impl Simulation {
         Ok(())
     }
 
-    /// After a settle, each device of somebody who has moved shows its earlier posts in the new topic. Only the
+    /// After a settle, each device that has moved shows its earlier posts in the new topic. Only the
     /// founder may still run the old one.
     pub(super) async fn check_moves(&self) -> Checked {
-        for &(mover, new) in &self.moves.moved {
+        for &(device, new) in &self.moves.moved {
             let old = self.moves.offered[new];
-            for device in self.present_devices() {
-                let follows = device == mover
-                    || device.person == mover.person && self.model.sync_together(mover, device);
-                if !follows || self.meetings.group_of(device, self.ids[new]).is_none() {
-                    continue;
-                }
-                ensure!(
-                    22,
-                    !self.disks[&device].joined.contains(&self.ids[old])
-                        || self.model.topics[old].founder == device.person,
-                    "{device} still runs {old}"
-                );
-                self.check_earlier_posts(device, old, new).await?;
+            if !self.present_devices().contains(&device)
+                || self.meetings.group_of(device, self.ids[new]).is_none()
+            {
+                continue;
             }
+            ensure!(
+                22,
+                !self.disks[&device].joined.contains(&self.ids[old])
+                    || self.model.topics[old].founder == device.person,
+                "{device} still runs {old}"
+            );
+            self.check_earlier_posts(device, old, new).await?;
         }
         Ok(())
     }

@@ -20,6 +20,8 @@ pub(super) struct Promise {
     is_void: bool,
     /// The devices on which a user has reported a loss, each with the lost one.
     pub(super) reports: BTreeSet<(Device, Device)>,
+    /// The lines that a device has shown as `[x]`, each with a lost device.
+    pub(super) checked_ticks: BTreeSet<(Device, TopicId, Device)>,
     /// The reports whose checklist has yet to be compared with `abandoned`.
     fresh_reports: BTreeSet<Device>,
     /// The tickets that thieves have made.

@@ -293,8 +293,29 @@ impl Simulation {
     }
 
     /// The first step of a checklist: each device that is not paired is paired again or removed.
+    ///
+    /// The checklist omits the full ones that have only stolen keys. The user pairs her own among them, because the sync has
+    /// stopped.
     async fn pair_again(&mut self, device: Device) -> Checked {
-        for peer in self.checklist(device).await.unpaired {
+        let Some(client) = self.world.client(device) else {
+            return Ok(());
+        };
+        let own = client.own_devices().await.expect("the node answers");
+        let has_theft = own.checklist.removed.iter().any(|one| !one.is_wiped);
+        let mut peers = BTreeSet::from_iter(own.checklist.unpaired);
+        for view in own
+            .devices
+            .iter()
+            .filter(|one| has_theft && !one.is_this && one.lacks.is_none())
+        {
+            let other = self.world.device_at(view.peer_id);
+            if other.is_some_and(|one| {
+                self.model.devices[&one].is_honest() && !self.model.sync_together(device, one)
+            }) {
+                peers.insert(view.peer_id);
+            }
+        }
+        for peer in peers {
             // Otherwise it is the guest of a pairing that broke off.
             let Some(other) = self.world.device_at(peer) else {
                 continue;
@@ -369,6 +390,9 @@ impl Simulation {
         let id = line.topic_id;
         let person = device.person;
         let topic = self.topic_with(id);
+        if line.is_left {
+            return self.end_line_of_left_topic(device, id).await;
+        }
         if let Some(Replacement::Phone { words, .. }) = &line.replacement
             && let Some(admin) = self.remover(device, id)
             && self.meetings.group_of(device, id).is_some()
@@ -416,6 +440,22 @@ impl Simulation {
             (Some(topic), _, Cure::ReturnAsOwner) => self.return_as_owner(device, topic).await,
             (Some(topic), ..) => self.ask_for_removal(device, topic).await,
         }
+    }
+
+    /// The user asks an admin to remove her, if there is one, and ends the line.
+    async fn end_line_of_left_topic(&mut self, device: Device, id: TopicId) -> Checked {
+        let admin = self
+            .remover(device, id)
+            .filter(|it| it.person != device.person);
+        if let Some((admin, topic)) = admin.zip(self.topic_with(id)) {
+            self.step(format!("{admin} remove {topic} {}", device.person))
+                .await?;
+        }
+        let ended = self.world.start(device).await.end_line(by_id(id)).await;
+        ensure!(7, ended.is_ok(), "{device} cannot end a line: {ended:?}");
+        self.trace
+            .push(format!("#   {device} ends the line of {}", self.title(id)));
+        Ok(())
     }
 
     /// Accepts the talks that others' nodes have begun anew, if an honest device shows the same words.

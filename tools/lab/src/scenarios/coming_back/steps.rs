@@ -147,7 +147,13 @@ pub(super) async fn is_open(node: &Kukuri, topic: TopicId) -> anyhow::Result<boo
 }
 
 /// Waits until the line of `topic` is ticked, and returns who has heard.
+///
+/// After a theft, the line of a young topic names every member, and the user vouches for them.
 pub(crate) async fn ticked(node: &Kukuri, topic: TopicId) -> anyhow::Result<Vec<AuthorId>> {
+    if let Some(code) = line(node, topic, |_| true).await?.all_clear {
+        let by_id = TopicRef::IdPrefix(topic.to_string());
+        node.client()?.give_all_clear(by_id, &code).await?;
+    }
     let is_done = |line: &ChecklistLine| !line.is_open() && line.unheard.is_empty();
     let heard = line(node, topic, is_done).await?.heard;
     Ok(heard.iter().map(|person| person.pubkey).collect())

@@ -2,7 +2,8 @@
 
 use kukuri_domain::EventId;
 
-use super::*;
+use super::{losses::STOLEN, *};
+use crate::client::FileForm;
 
 /// The time until a deleted post is erased, and some more.
 const ERASED_WITHIN: Duration = Duration::from_secs(23 * 60);
@@ -63,4 +64,44 @@ async fn a_recreated_topic_erases_nothing_in_its_owners_name() {
     sleep(OUTAGE).await;
     laptop.break_in().await;
     check_only_hidden(&laptop, &ken, "family", [hers, his]).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_open_request_for_a_new_key_stops_the_erasing_and_an_export_has_the_message() {
+    let ken = Device::first().await;
+    let laptop = ken.neighbour().await;
+    ken.invite(&laptop, "family").await;
+    laptop
+        .profile
+        .files()
+        .add_user_file("/will.txt", b"my will".to_vec());
+    let files = vec![FileForm::new("/will.txt")];
+    let posted = laptop
+        .client
+        .publish(name("family"), "worth keeping", None, files);
+    let hers = posted.await.expect("posted").event.id();
+    let his = post(&ken, "family").await;
+    let desktop = laptop.paired(DeviceKind::Full).await;
+    sleep(OUTAGE).await;
+    let backup = laptop.back_up().await;
+    desktop.remove(&laptop, STOLEN).await;
+    let copy = Device::start(laptop.restore(&backup, None).await, &ken.hub, &ken.link).await;
+    sleep(OUTAGE).await;
+    check_only_hidden(&copy, &ken, "family", [hers, his]).await;
+
+    let export = ken
+        .profile
+        .exports
+        .run(&ken.client, Some(name("family").into()));
+    let export = export.await.expect("exported");
+    let messages = export.lines("messages.jsonl");
+    assert_eq!(messages.len(), 1, "{messages:?}");
+    assert_eq!(messages[0]["text"], "worth keeping");
+    assert_eq!(messages[0]["is_deleted"], true);
+    assert_eq!((export.view.files, export.view.missing_files), (1, 0));
+    assert!(
+        export
+            .all_text()
+            .contains("Deleted while a device was lost")
+    );
 }

@@ -3,10 +3,7 @@
 //! A topic's line is closed only when another member has heard of the removal, and every topic that the device may know
 //! gets a line or a warning.
 
-use super::{
-    losses::{STOLEN, WIPED},
-    *,
-};
+use super::{losses::WIPED, *};
 use crate::views::{AuthorView, ChecklistLine, Cure, LineState};
 
 const MONTH: Duration = Duration::from_secs(31 * 24 * 60 * 60);
@@ -24,7 +21,7 @@ fn keys(people: &[AuthorView]) -> Vec<AuthorId> {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_line_names_who_has_heard_and_stops_naming_after_a_month() {
+async fn the_line_of_a_wiped_device_names_who_has_heard_and_stops_naming_after_a_month() {
     let laptop = Device::first().await;
     let hub = laptop.hub.clone();
     let link = laptop.link.clone();
@@ -41,7 +38,7 @@ async fn a_line_names_who_has_heard_and_stops_naming_after_a_month() {
     let _server = server.stop();
     sleep(OUTAGE).await;
 
-    let removed = laptop.client.remove_device(lost, STOLEN).await;
+    let removed = laptop.client.remove_device(lost, WIPED).await;
     removed.expect("removed");
     sleep(OUTAGE).await;
     let line = laptop.line_of_family().await;

@@ -54,7 +54,11 @@ impl Device {
         Self::start(profile, &self.hub, &self.link).await
     }
 
-    async fn restore(&self, archives: &FakeArchives, lost_peer: Option<PeerId>) -> FakeProfile {
+    pub(super) async fn restore(
+        &self,
+        archives: &FakeArchives,
+        lost_peer: Option<PeerId>,
+    ) -> FakeProfile {
         self.restore_after(archives, lost_peer, STOLEN).await
     }
 
@@ -121,6 +125,7 @@ async fn removing_a_limited_device_keeps_the_sync_and_is_shut_out_once_heard() {
         .await;
     laptop.set_connected(&bob, true);
     sleep(CATCH_UP_WITHIN).await;
+    laptop.give_all_clear(&name("family")).await;
     laptop.wait_for_cures(&[("family", Cure::ShutOut)]).await;
     assert!(!laptop.list().await.checklist.is_open());
 
@@ -273,7 +278,9 @@ async fn a_phone_hears_of_a_loss_through_another_topic_if_the_backup_is_older_th
     let has_heard = |own: &OwnDevicesView| own.is_closed && !own.checklist.removed.is_empty();
     let own = phone.wait_for_list("the phone closes", has_heard).await;
     assert_eq!(own.checklist.removed[0].peer_id, laptop.peer());
-    assert_eq!(own.checklist.unpaired, [restored.peer()]);
+    // The phone cannot tell the restored device from a thief's copy.
+    assert_eq!(own.checklist.unpaired, []);
+    assert!(phone.view_of(&restored).await.is_some());
 
     phone
         .client

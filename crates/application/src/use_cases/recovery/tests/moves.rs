@@ -170,7 +170,7 @@ async fn the_owner_brings_what_she_had_at_the_report_and_each_member_their_own()
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_member_moves_on_all_devices_with_name_settings_and_earlier_posts() {
+async fn a_member_moves_on_each_device_with_name_settings_and_earlier_posts() {
     let Family {
         mika, thief, ken, ..
     } = &after_theft().await;
@@ -208,6 +208,9 @@ async fn a_member_moves_on_all_devices_with_name_settings_and_earlier_posts() {
             .any(|it| it.topic_id == new && it.is_muted)
     );
     sleep(OUTAGE).await;
+    assert_eq!(phone.id_of("family").await, Some(offer.old_topic_id));
+    assert_eq!(phone.refusal_to_post().await, Some(Code::NotConfirmed));
+    phone.client.move_topic(family()).await.expect("moved");
     for device in [ken, &phone] {
         assert_eq!(device.id_of("family").await, Some(new));
         assert_eq!(device.id_of("family-old").await, None);
@@ -331,7 +334,6 @@ async fn a_move_to_the_thiefs_topic_is_undone_without_an_invite() {
         old,
         ..
     } = &after_theft().await;
-    let phone = ken.paired(DeviceKind::Limited).await;
     thief.remake().await;
     let (his_words, his) = ken.follow(thief).await;
     ken.client.move_topic(his.clone()).await.expect("moved");
@@ -340,8 +342,7 @@ async fn a_move_to_the_thiefs_topic_is_undone_without_an_invite() {
     let back = ken.client.undo_move(name("family")).await.expect("undone");
     assert_eq!((back.id, back.name), (*old, name("family")));
     sleep(OUTAGE).await;
-    assert_eq!(phone.id_of("family").await, Some(*old));
-    assert_eq!(phone.standing("family").await, Some(Standing::In));
+    assert_eq!(ken.standing("family").await, Some(Standing::In));
     let declined = ken.client.topic(&his).await.expect("joined").replaces;
     assert_eq!(declined.expect("an offer").state, MoveState::Declined);
 
@@ -352,8 +353,66 @@ async fn a_move_to_the_thiefs_topic_is_undone_without_an_invite() {
     assert_eq!(unclear.expect_err("there are two").code, Code::Ambiguous);
     ken.client.move_topic(hers).await.expect("moved");
     sleep(OUTAGE).await;
-    assert_eq!(phone.id_of("family").await, Some(new));
-    assert_eq!(phone.id_of("family-old").await, None);
+    assert_eq!(ken.id_of("family").await, Some(new));
+    assert_eq!(ken.id_of("family-old").await, None);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_device_only_offers_the_move_that_a_paired_one_has_made() {
+    let laptop = Device::first().await;
+    let ken = laptop.neighbour().await;
+    laptop.invite(&ken, "family").await;
+    let desktop = laptop.paired(DeviceKind::Full).await;
+    let old = desktop.id_of("family").await;
+    let his = laptop.remake().await.topic_id;
+    sleep(OUTAGE).await;
+    assert_eq!(desktop.id_of("family").await, old);
+    let offer = desktop.client.move_offer(name("family")).await;
+    assert_eq!(offer.expect("offered").topic_id, his);
+
+    desktop.remove(&laptop, Loss::default()).await;
+    sleep(OUTAGE).await;
+    let members = ken.client.members(name("family")).await.expect("listed");
+    let devices = members.members[0].devices.iter().map(|it| it.peer_id);
+    assert_eq!(Vec::from_iter(devices), [desktop.peer()]);
+    let hers = desktop.remake().await.topic_id;
+    assert_ne!(hers, his);
+    assert_eq!(desktop.id_of("family").await, Some(hers));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_move_that_an_earlier_version_has_carried_out_still_counts() {
+    let Family { mika, ken, .. } = &after_theft().await;
+    mika.remake().await;
+    ken.follow(mika).await;
+    ken.client.move_topic(name("family")).await.expect("moved");
+    let forgotten = [("preferences/moves".to_owned(), None)];
+    let book = ken.profile.book();
+    book.change_records(forgotten.into())
+        .await
+        .expect("deleted");
+    assert!(ken.texts("family").await.contains(&"the weir".to_owned()));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_member_who_has_agreed_moves_when_the_offer_arrives() {
+    let Family { mika, ken, old, .. } = &after_theft().await;
+    let new = mika.remake().await.topic_id;
+    sleep(OUTAGE).await;
+    let ticket = mika.client.invite(name("family"), true, None).await;
+    let ticket = ticket.expect("invited").ticket;
+    let preview = ken.client.preview_ticket(&ticket).await.expect("read");
+    assert_eq!(preview.replaces.map(|it| it.topic_id), Some(*old));
+
+    ken.set_connected(mika, false);
+    let joined = ken.client.accept(&ticket).await.expect("accepted");
+    let agreed = ken.client.agree_to_move(joined.name, name("family")).await;
+    agreed.expect("recorded");
+    sleep(OUTAGE).await;
+    assert_eq!(ken.id_of("family").await, Some(*old));
+    ken.set_connected(mika, true);
+    sleep(CATCH_UP_WITHIN).await;
+    assert_eq!(ken.id_of("family").await, Some(new));
 }
 
 #[tokio::test(start_paused = true)]

@@ -42,6 +42,13 @@ impl Device {
 
     async fn wait_until_shut_out(&self, topic: &TopicName) {
         sleep(OUTAGE).await;
+        if self
+            .line(topic)
+            .await
+            .is_some_and(|it| it.all_clear.is_some())
+        {
+            self.give_all_clear(topic).await;
+        }
         let is_done = async || self.line(topic).await.filter(|it| it.cure == Cure::ShutOut);
         let line = eventually("the thief is shut out", is_done).await;
         assert_eq!(line.replacement, None);

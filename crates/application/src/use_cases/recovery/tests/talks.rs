@@ -224,10 +224,15 @@ async fn a_stolen_talk_is_begun_anew_once_the_thief_is_shut_out_of_the_shared_to
 
     let ken = Device::start(ken_profile, &mika.hub, &mika.link).await;
     sleep(CATCH_UP_WITHIN).await;
+    mika.give_all_clear(&name("family")).await;
+    sleep(CATCH_UP_WITHIN).await;
     let new = mika.client.topic(&stolen.name).await.expect("joined");
     assert_ne!(new.id, stolen.id);
     let requests = ken.client.requests().await.expect("listed");
     assert_eq!(requests[0].anew_words, new.talk.expect("a talk").words);
+    let renewed = mika.list().await.checklist.renewed_talks.remove(0);
+    assert_eq!(renewed.with.pubkey, ken.client.author());
+    assert_eq!(Some(renewed.words), requests[0].anew_words);
 }
 
 #[tokio::test(start_paused = true)]

@@ -2,6 +2,8 @@
 //!
 //! Whatever he writes, the members keep the *notice* that warns them, and nothing of his reaches the new topic.
 
+use std::{collections::BTreeSet, sync::Arc};
+
 use kukuri_domain::EntryValue;
 
 use super::{
@@ -11,7 +13,8 @@ use super::{
 use crate::{
     client::EntryWrite,
     engine::reserved_keys::NOTICE_KEY,
-    views::{PostView, ReplacedView},
+    testing::clock::TokioClock,
+    views::{FileState, PostView, ReplacedView},
 };
 
 impl Device {
@@ -266,4 +269,106 @@ async fn an_export_has_the_earlier_posts_once_and_warns_of_the_thief() {
         let message = messages.iter().find(|it| it["text"] == text).expect(text);
         assert_eq!(message["is_doubtful"], is_doubtful, "{text}");
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn undoing_every_invite_destroys_nothing_and_recreate_names_who_is_out() {
+    let Family {
+        mika,
+        thief,
+        ken,
+        jun,
+        ..
+    } = &after_theft().await;
+    let eve = thief.neighbour().await;
+    let key = thief
+        .client
+        .owner_key(name("family"))
+        .await
+        .expect("he has it");
+    let taken = eve.client.take_owner_key(name("family"), &key).await;
+    taken.expect("taken");
+    sleep(OUTAGE).await;
+    let first = eve
+        .client
+        .topic_log(name("family"))
+        .await
+        .expect("read")
+        .log[0]
+        .id;
+    let removed = eve
+        .client
+        .remove_member(name("family"), mika.client.author(), Some(first));
+    removed.await.expect("removed");
+    sleep(CATCH_UP_WITHIN).await;
+    assert!(!jun.texts("family").await.contains(&"the weir".to_owned()));
+
+    let remade = mika.remake().await;
+    let removed = BTreeSet::from_iter(remade.removed.iter().map(|it| it.pubkey));
+    assert_eq!(removed, [ken, jun].map(|it| it.client.author()).into());
+    jun.move_after(mika).await;
+    assert!(!jun.texts("family").await.contains(&"the weir".to_owned()));
+    ken.move_after(mika).await;
+    for reader in [mika, ken, jun] {
+        let posts = reader.posts().await;
+        let weir = posts.iter().find(|it| it.text() == "the weir");
+        let file = &weir.expect("it is shown").files[0];
+        assert_eq!(file.availability.state, FileState::Here);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_edit_is_doubtful_whatever_time_it_states() {
+    let ken = Device::first().await;
+    let clock = TokioClock::new(ken.client.now());
+    let profile = FakeProfile::with_clock(Arc::new(clock.clone()));
+    let laptop = Device::start(profile, &ken.hub, &ken.link).await;
+    ken.client.leave(name("family")).await.expect("left");
+    ken.client
+        .erase_topic(name("family"))
+        .await
+        .expect("erased");
+    laptop
+        .client
+        .create_private(name("family"))
+        .await
+        .expect("founded");
+    laptop.invite(&ken, "family").await;
+    let post = laptop.post("family", "pay ken").await.event.id();
+    let desktop = laptop
+        .pair_profile(ken.new_profile(), DeviceKind::Full)
+        .await;
+    let desktop = desktop.expect("paired");
+    sleep(CATCH_UP_WITHIN).await;
+    desktop.remove(&laptop, Loss::default()).await;
+    desktop.remake().await;
+    sleep(OUTAGE).await;
+    laptop.break_in().await;
+    clock.set_ahead_ms(-10 * 60_000);
+    let edited = laptop.client.edit(name("family"), post, "pay eve").await;
+    edited.expect("edited");
+    sleep(OUTAGE).await;
+    let posts = ken
+        .client
+        .posts(name("family"), vec![post])
+        .await
+        .expect("read");
+    assert_eq!((posts[0].text(), posts[0].is_doubtful), ("pay eve", true));
+}
+
+#[tokio::test(start_paused = true)]
+async fn removing_a_thiefs_copy_leaves_the_new_topic_alone() {
+    let Family {
+        mika, thief, ken, ..
+    } = &after_theft().await;
+    let copy = thief.restore(&thief.back_up().await, None).await;
+    let copy = Device::start(copy, &thief.hub, &thief.link).await;
+    sleep(OUTAGE).await;
+    copy.break_in().await;
+    mika.remake().await;
+    ken.move_after(mika).await;
+    assert!(mika.view_of(&copy).await.is_some());
+    assert_eq!(mika.list().await.checklist.unpaired, []);
+    mika.remove(&copy, Loss::default()).await;
+    assert_eq!(mika.line(&name("family")).await, None);
 }
