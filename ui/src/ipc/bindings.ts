@@ -357,6 +357,8 @@ export type ChecklistLine = {
    * them may be the thief, so they do not count as having heard.
    */
   newcomers?: Array<AuthorView>;
+  /** The same people, each with the person who invited them. Only this device's own lines have it. */
+  named?: Array<NamedMember>;
   /**
    * The code with which `topic.all_clear` declares all those newcomers genuine. Only this device's own lines have
    * it.
@@ -364,6 +366,12 @@ export type ChecklistLine = {
   all_clear?: string;
   /** Whether the line is open and the topic has a mailbox, where a thief can fetch posts without meeting a member. */
   has_mailbox?: boolean;
+  /** Whether the topic was left in the 30 days before the theft was reported, perhaps by the thief. */
+  is_left?: boolean;
+  /** Whether `topic.end_line` can end the line: it waits only for devices, or its topic was left. */
+  can_end?: boolean;
+  /** Whether the user has ended the line, although the people in `unheard` had not confirmed the removal. */
+  is_ended?: boolean;
 };
 
 /** The steps that are left until no removed device can read or come back. It covers only the topics of this device. */
@@ -379,6 +387,8 @@ export type ChecklistView = {
   lines: Array<ChecklistLine>;
   /** The senders of unanswered requests, such as for a direct message, that a stolen device could still accept. */
   open_requests: Array<AuthorId>;
+  /** The direct messages that were begun anew after a theft, and that the other person has yet to accept. */
+  renewed_talks?: Array<RenewedTalkView>;
   /** The open lines of paired devices, for topics that have no line here. */
   elsewhere: Array<PairedLinesView>;
   /** The devices that another person has removed from one topic, but that still have access to another. */
@@ -2227,6 +2237,14 @@ export type MoveState = "offered" | "declined" | "moved";
  */
 export type NameMark = "plain" | "namesake" | "stranger" | "stranger_with_namesake" | "lookalike";
 
+/** Somebody who came in around the time of a theft, and whom the user has to check. */
+export type NamedMember = {
+  /** Who. Anybody can choose any name, so show the start of the key too. */
+  person: AuthorView;
+  /** Whose invite they used. A thief invites in his victim's name. `None` if they came in by the owner key. */
+  invited_by: AuthorView | null;
+};
+
 /** Which help from strangers a node uses. */
 export type NetworkMode = "internet" | "serverless" | "lan";
 
@@ -3215,6 +3233,14 @@ export type RecipientView = {
   at: string | null;
 };
 
+/** A joined topic whose owner has recreated it. */
+export type RecreatedTopic = {
+  /** Its name on this device. */
+  topic: TopicName;
+  /** Its id. */
+  topic_id: TopicId;
+};
+
 /** A file that cannot be sent. */
 export type RefusedFile = {
   /** Its safe name. */
@@ -3294,6 +3320,8 @@ export type RemadeView = {
   is_finished: boolean;
   /** Those of the missing whom this device did not know when the theft was reported. The thief may have invited them. */
   newcomers: Array<AuthorView>;
+  /** The people who were members when the theft was reported, and are out of the old topic now. */
+  removed?: Array<AuthorView>;
   /**
    * The members who have joined, each with the safety words to compare before they move. Only `topic.remake` fills
    * it.
@@ -3316,6 +3344,14 @@ export type RemovedDeviceView = {
   is_wiped: boolean;
   /** Whether it is a limited device that has always reported that it holds no topic's owner key. */
   has_no_owner_keys: boolean;
+};
+
+/** A direct message that replaces one whose keys a thief has. */
+export type RenewedTalkView = {
+  /** The other person, who asks the user for the words before they accept. */
+  with: AuthorView;
+  /** The five safety words of the request. */
+  words: string;
 };
 
 /** The warning in a topic whose owner has recreated it. Nothing can be written there until the user moves or stays. */
@@ -3791,6 +3827,8 @@ export type TicketPreview = {
   expires_at: string | null;
   /** The five safety words, to compare by voice. The inviter sees the same ones if nobody has replaced the ticket. */
   words: string;
+  /** A topic in which the inviter has said that they recreated it. */
+  replaces?: RecreatedTopic;
 };
 
 /** A ticket that was made just now. It is a secret. */
@@ -4536,6 +4574,8 @@ export type Requests = {
   "topic.accept": { args: { ticket: string; local_name: TopicName | null }; result: TopicView };
   /** Names an admin of a private topic. */
   "topic.admin": { args: { topic: TopicRef; person: AuthorId }; result: null };
+  /** Moves from the topic `old` to the accepted `topic` as soon as that offers to replace it, also after a restart. */
+  "topic.agree_to_move": { args: { topic: TopicRef; old: TopicRef }; result: null };
   /**
    * Dismisses the warning with this `code` on all devices. It is about two devices that removed each other, or about
    * people who joined after a theft and whom the thief may have invited. A later case causes a new warning.
@@ -4558,6 +4598,8 @@ export type Requests = {
    * confirmed them.
    */
   "topic.dismiss_timer_notices": { args: { topic: TopicRef; change: EventId | null; unconfirmed: number }; result: null };
+  /** Ends the topic's line of the checklist, if it waits only for devices or the topic was left. */
+  "topic.end_line": { args: { topic: TopicRef }; result: null };
   /**
    * Deletes the posts, the membership log and the keys of a topic of which this device is no longer a member. Nobody
    * is told.
@@ -4813,10 +4855,12 @@ export const METHODS: readonly string[] = [
   "ticket.preview",
   "topic.accept",
   "topic.admin",
+  "topic.agree_to_move",
   "topic.all_clear",
   "topic.confirm",
   "topic.create",
   "topic.dismiss_timer_notices",
+  "topic.end_line",
   "topic.erase",
   "topic.heard",
   "topic.invite",
@@ -4981,6 +5025,7 @@ export const BROWSER_METHODS: readonly string[] = [
   "thread",
   "ticket.preview",
   "topic.accept",
+  "topic.agree_to_move",
   "topic.all_clear",
   "topic.confirm",
   "topic.create",
