@@ -714,6 +714,13 @@ const PICTURES: readonly Picture[] = [
   { name: "owner-file-dark-ja", query: "private&first-member&lang=ja&theme=dark", steps: keyFile },
   { name: "checklist-light", query: "private&lost", steps: checklist },
   { name: "checklist-dark-ja", query: "private&lost&lang=ja&theme=dark", steps: checklist },
+  { name: "theft-light", query: "private&lost&theft", size: LARGE, steps: checklist },
+  {
+    name: "theft-dark-ja",
+    query: "private&lost&theft&lang=ja&theme=dark",
+    size: LARGE,
+    steps: checklist,
+  },
   { name: "remove-device-light", query: "private", steps: removeDevice },
   {
     name: "remove-device-dark-ja",

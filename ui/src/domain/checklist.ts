@@ -22,9 +22,12 @@ const backupSteps = (list: ChecklistView): number =>
 
 /** The number of steps that are not done. */
 export const openSteps = (list: ChecklistView): number =>
-  list.unpaired.length + openLines(list).length + backupSteps(list);
+  list.unpaired.length +
+  openLines(list).length +
+  (list.renewed_talks?.length ?? 0) +
+  backupSteps(list);
 
-/** The same without the lines that nobody has answered for 30 days. */
+/** The same without renewed direct messages, and without the lines that nobody has answered for 30 days. */
 export const urgentSteps = (list: ChecklistView): number =>
   list.unpaired.length +
   openLines(list).filter((line) => !line.is_quiet).length +
@@ -32,7 +35,11 @@ export const urgentSteps = (list: ChecklistView): number =>
 
 /** Whether somebody is still expected to hear of the removal. */
 export const awaitsAnswers = ({ lines }: ChecklistView): boolean =>
-  lines.some(({ unheard }) => unheard.length > 0);
+  lines.some(({ unheard, is_ended }) => unheard.length > 0 && is_ended !== true);
+
+/** Whether a line asks the user to check newcomers or to revoke invites. Its cure does not say so. */
+export const needsCheck = ({ newcomers = [], open_invites }: ChecklistLine): boolean =>
+  newcomers.length > 0 || open_invites !== undefined;
 
 /**
  * Whether only talks are left, and topics in which no answer is expected. A request for a new talk goes
@@ -41,8 +48,9 @@ export const awaitsAnswers = ({ lines }: ChecklistView): boolean =>
 export const mayTalkAnew = ({ unpaired, lines }: ChecklistView): boolean =>
   unpaired.length === 0 &&
   lines.every(
-    ({ cure, unheard, open_invites }) =>
-      cure.what === "shut_out" ||
-      cure.what === "talk_anew" ||
-      (cure.what === "keep_running" && unheard.length === 0 && open_invites === undefined),
+    (line) =>
+      line.is_left === true ||
+      line.cure.what === "shut_out" ||
+      line.cure.what === "talk_anew" ||
+      (line.cure.what === "keep_running" && line.unheard.length === 0 && !needsCheck(line)),
   );

@@ -21,7 +21,7 @@ export function shortNpub(npub: string): string {
   return npub.length <= 12 ? npub : `${npub.slice(0, 7)}…${npub.slice(-4)}`;
 }
 
-/** The first eight digits of a device's or an event's id. */
+/** The first eight digits of an id, or of a person's key. */
 export function shortId(id: string): string {
   return id.slice(0, 8);
 }

@@ -90,6 +90,7 @@ export const devicesEn = {
   checklist: {
     title: "Checklist",
     steps: (n: number) => (n === 0 ? "done" : `${steps(n)} left`),
+    waits: "waiting for devices",
     sign: (n: number) => `Your devices: ${steps(n)} left on the checklist`,
     removed: (names: readonly string[]) => `After the removal of ${all(names)}.`,
     unpaired:
@@ -113,8 +114,29 @@ export const devicesEn = {
     },
     heard: (names: readonly string[]) =>
       `The removed device is shut out. ${all(names)} ${have(names)} received the change.`,
-    partly: (heard: readonly string[], unheard: readonly string[]) =>
-      `The removed device is shut out for ${all(heard)}. ${all(unheard)} ${have(unheard)} not received the change yet.`,
+    partly: (names: readonly string[]) => `${all(names)} ${have(names)} received the change.`,
+    unheard: (names: readonly string[]) =>
+      `Not every device of ${all(names)} has received the change yet. Ask them to start kukuri on each one.`,
+    ownUnheard: "One of your own devices has not received the change yet.",
+    stopWaiting: {
+      when: "Until a device has received it, that device may still pass messages to the thief. You can stop waiting if you accept that risk.",
+      do: "Stop waiting",
+    },
+    /** Without names, only the user's own devices had not answered. */
+    ended: (names: readonly string[]) =>
+      `Ended by you, before every device of ${names.length === 0 ? "yours" : all(names)} had received the change.`,
+    left: {
+      why: "This topic was left shortly before you reported the theft. The thief may have done that, and may still read there.",
+      steps: {
+        ask_admin: "Ask an admin to remove you, and anybody whom they do not know.",
+        found_anew: "The thief has its owner key. Tell the members, and make a new topic.",
+        talk_anew: "Ask the other person to leave it too, and start a new direct message.",
+      },
+      end: { when: "If you left it yourself, there is nothing to do.", do: "Mark as done" },
+    },
+    renewedTalk: (name: string) =>
+      `kukuri has started this direct message again. Phone ${name} and say these words, which they need to accept it.`,
+    reportedElsewhere: "If you reported a theft on another device, follow the checklist there.",
     elsewhere: (device: string) => `Only ${device} knows this topic. Take the step on that device.`,
     stuckTalk:
       "The removed device had a key of this direct message. If this line stays, start the direct message again yourself.",
@@ -122,13 +144,20 @@ export const devicesEn = {
       "The removed device had a key of your notes. kukuri is moving them to where it cannot read.",
     invites: {
       open: (n: number) =>
-        `The thief may have read ${n === 1 ? "1 invite that is" : `${grouped(n)} invites that are`} still open.`,
+        `The thief may have read ${n === 1 ? "1 invite that has" : `${grouped(n)} invites that have`} not been revoked.`,
       revoke: "Revoke all invites",
       ask: (names: readonly string[]) => `Ask ${either(names)} to revoke all invites.`,
       elsewhere: "Revoke all invites on a full device.",
     },
-    newcomers: (people: readonly string[]) =>
-      `${all(people)} came by an invite that the thief may have read, and this device did not know them. Ask by voice, or have them removed.`,
+    newcomers: {
+      check: "Check who has joined recently.",
+      why: "These people joined recently. One of them may be the thief, who can choose any name.",
+      by: (who: string, inviter: string) => `${who}, invited by ${inviter}`,
+      inYourName: (who: string) => `${who}, invited in your name`,
+      byOwnerKey: (who: string) => `${who}, who joined with the owner key`,
+      how: "Phone each of them, and compare the short form of their key. They find it in Settings, under “You” and “Details”. Have an admin remove anybody whom you cannot confirm.",
+      allClear: "I have checked them all",
+    },
     backedUp: "A backup has your keys.",
     backUp: "No backup has all your keys.",
     newPassphrase: "After a theft, choose a new passphrase.",

@@ -85,6 +85,7 @@ export const devicesJa: typeof devicesEn = {
   checklist: {
     title: "チェックリスト",
     steps: (n) => (n === 0 ? "完了" : `残り ${grouped(n)} 件`),
+    waits: "デバイスの応答待ち",
     sign: (n) => `デバイスのチェックリストが ${grouped(n)} 件残っています`,
     removed: (names) => `${names.join("、")} を外したあとに必要なことです。`,
     unpaired:
@@ -108,8 +109,30 @@ export const devicesJa: typeof devicesEn = {
       shut_out: "外したデバイスは、もう読むことも戻ることもできません。",
     },
     heard: (names) => `外したデバイスを締め出しました。${politely(names)}に伝わっています。`,
-    partly: (heard, unheard) =>
-      `${politely(heard)}の側では締め出しました。${politely(unheard)}にはまだ伝わっていません。`,
+    partly: (names) => `${politely(names)}には伝わりました。`,
+    unheard: (names) =>
+      `${politely(names)}には、まだ伝わっていないデバイスがあります。すべてのデバイスで kukuri を起動してもらってください。`,
+    ownUnheard: "あなた自身のデバイスに、まだ伝わっていないものがあります。",
+    stopWaiting: {
+      when: "伝わっていないデバイスは、盗んだ人にメッセージを渡すおそれがあります。それを承知のうえで、待つのをやめることもできます。",
+      do: "待つのをやめる",
+    },
+    ended: (names) =>
+      `あなたが終了しました。その時点で、${names.length === 0 ? "あなた" : politely(names)}のデバイスには、まだ伝わっていないものがありました。`,
+    left: {
+      why: "盗難を報告する少し前に、このトピックから退出しています。盗んだ人が退出の操作をして、今も読んでいるおそれがあります。",
+      steps: {
+        ask_admin: "管理者に、あなたと、心当たりのない人を外してもらってください。",
+        found_anew:
+          "所有者の鍵も盗まれています。メンバーに伝えて、新しいトピックを作ってください。",
+        talk_anew: "相手にも退出してもらい、ダイレクトメッセージを新しく始めてください。",
+      },
+      end: { when: "自分で退出した場合は、何もする必要はありません。", do: "完了にする" },
+    },
+    renewedTalk: (name) =>
+      `このダイレクトメッセージを始め直しました。${politely([name])}が受けるときに必要なので、電話で次の照合ワードを伝えてください。`,
+    reportedElsewhere:
+      "別のデバイスで盗難を報告した場合は、そちらのチェックリストに従ってください。",
     elsewhere: (device) =>
       `このトピックは ${device} だけが知っています。そのデバイスで作業してください。`,
     stuckTalk:
@@ -117,13 +140,21 @@ export const devicesJa: typeof devicesEn = {
     notes:
       "外したデバイスに自分用のメモの鍵がありました。そのデバイスから読めない場所へ、メモを移しています。",
     invites: {
-      open: (n) => `盗んだ人が読んだかもしれない招待が ${grouped(n)} 件、まだ有効です。`,
+      open: (n) =>
+        `盗んだ人が読んだかもしれない招待が ${grouped(n)} 件、まだ取り消されていません。`,
       revoke: "招待をすべて取り消す",
       ask: (names) => `${names.join(" さんか ")} さんに、招待をすべて取り消してもらってください。`,
       elsewhere: "全機能のデバイスで、招待をすべて取り消してください。",
     },
-    newcomers: (people) =>
-      `${people.join("、")} は、盗んだ人が読んだおそれのある招待で参加しました。このデバイスが知らなかった人です。本人の声で確かめるか、外してもらってください。`,
+    newcomers: {
+      check: "最近参加した人を確かめてください。",
+      why: "次の人たちは最近参加しました。盗んだ人はどんな名前でも名乗れるため、この中にいるおそれがあります。",
+      by: (who, inviter) => `${who}：${inviter} の招待で参加`,
+      inYourName: (who) => `${who}：あなた名義の招待で参加`,
+      byOwnerKey: (who) => `${who}：所有者の鍵で参加`,
+      how: "一人ずつ電話して、鍵の短縮形が同じか確かめてください。短縮形は、相手の「設定」の「あなた」にある「詳細」に表示されます。確かめられない人は、管理者に外してもらってください。",
+      allClear: "全員を確かめました",
+    },
     backedUp: "鍵はバックアップに入っています。",
     backUp: "バックアップに入っていない鍵があります。",
     newPassphrase: "盗難のあとは、新しいパスフレーズにしてください。",

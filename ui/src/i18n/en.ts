@@ -629,6 +629,7 @@ export const en = {
   save: "Save",
   saved: "Saved",
   yourKey: "Your public key",
+  yourShortKey: "If somebody checks your key by voice, read them this short form:",
   yourKeyHelp: "It tells you apart from other people with the same name.",
   copyKey: "Copy public key",
   mutedPeople: "Muted people",

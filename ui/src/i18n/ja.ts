@@ -597,6 +597,7 @@ export const ja: Text = {
   save: "保存",
   saved: "保存しました",
   yourKey: "公開鍵",
+  yourShortKey: "電話などで鍵を確かめられたら、この短縮形を読み上げてください：",
   yourKeyHelp: "同じ名前の人とあなたを見分けるために使われます。",
   copyKey: "公開鍵をコピー",
   mutedPeople: "ミュートした人",

@@ -22,6 +22,8 @@ export const keysEn = {
     skip: (name: string) => `Continue without ${name}`,
     newcomer: (name: string, key: string) =>
       `This device did not know ${name} (${key}) when you reported the theft. They may have joined after your backup, or be the thief. Ask by voice.`,
+    removed: (name: string, key: string) =>
+      `${name} (${key}) was a member when you reported the theft, and is out now. The thief may have removed them. Invite them unless you wanted them out.`,
     joined: (name: string) => `${name} has joined, and needs these words to move:`,
     doubtful:
       "These values have changed since you reported the theft, perhaps by the thief, and that change is not in the new topic. A member’s own change comes when they move.",

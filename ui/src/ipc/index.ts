@@ -164,6 +164,9 @@ export const moveToTopic = (topic: TopicId) => call("topic.move", { topic: ref(t
 export const undoMove = (topic: TopicId) => call("topic.undo_move", { topic: ref(topic) });
 export const giveAllClear = (topic: TopicId, code: string) =>
   call("topic.all_clear", { topic: ref(topic), code });
+export const endLine = (topic: TopicId) => call("topic.end_line", { topic: ref(topic) });
+export const agreeToMove = (topic: TopicId, old: TopicId) =>
+  call("topic.agree_to_move", { topic: ref(topic), old: ref(old) });
 export const stayInTopic = (topic: TopicId) => call("topic.stay", { topic: ref(topic) });
 export const skipMember = (topic: TopicId, person: string) =>
   call("topic.skip", { topic: ref(topic), person });

@@ -2,6 +2,7 @@
 import type {
   AppError,
   AutoBackupView,
+  ChecklistLine,
   Cure,
   EarlierDeviceView,
   Loss,
@@ -11,7 +12,7 @@ import type {
   ProgressView,
 } from "../bindings";
 import type { Calls } from "../transport";
-import { AYA, OWN_DEVICE } from "./people";
+import { AYA, KEN, LEA, MINATO, OWN_DEVICE } from "./people";
 import { privateAnswers } from "./private";
 import { fail, MockFailure, statusOf, type World } from "./world";
 import { topicId } from "./ids";
@@ -295,4 +296,30 @@ export function deviceAnswers(world: World): Answers {
       return { stage: "ready", status: statusOf(world), attached_to: null, topic: null };
     },
   };
+}
+
+/** Fills the checklist with one line of each kind that follows the confirmation of a new key. */
+export function addTheftLines(world: World): void {
+  const lineOf = (topic: string, fields: Partial<ChecklistLine>): ChecklistLine => ({
+    topic,
+    topic_id: topicId(topic),
+    cure: { what: "shut_out" },
+    heard: [KEN],
+    unheard: [],
+    is_quiet: false,
+    ...fields,
+  });
+  const named = [
+    { person: LEA, invited_by: KEN },
+    { person: MINATO, invited_by: world.own },
+  ];
+  const newcomers = named.map(({ person }) => person);
+  world.checklist.unpaired = [];
+  world.checklist.lines = [
+    lineOf("北村家", { cure: { what: "keep_running" }, newcomers, named, all_clear: "3f3f" }),
+    lineOf("編集部", { unheard: [LEA, world.own], can_end: true }),
+    lineOf("kobo homelab", { unheard: [MINATO], is_ended: true }),
+    lineOf("choir", { cure: { what: "ask_admin" }, is_left: true, can_end: true }),
+  ];
+  world.checklist.renewed_talks = [{ with: KEN, words: "leaf shout journey oak asphalt" }];
 }

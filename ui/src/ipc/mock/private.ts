@@ -248,6 +248,8 @@ type PrivateCommands =
   | "topic.admin"
   | "topic.key_requests"
   | "topic.all_clear"
+  | "topic.end_line"
+  | "topic.agree_to_move"
   | "topic.confirm"
   | "topic.remake"
   | "topic.skip"
@@ -391,6 +393,8 @@ export function privateAnswers(world: World): Answers {
       world.checklist.disputes = disputes.filter((one) => one.code !== code);
       return null;
     },
+    "topic.end_line": () => null,
+    "topic.agree_to_move": () => null,
     "topic.confirm": () => null,
     "topic.remake": () => fail("refused", "the mock makes no topic anew"),
     "topic.skip": () => fail("not_found", "the topic was not made anew"),

@@ -1,7 +1,7 @@
 // The members of a private topic with their devices, put together from what the stores hold.
 import { useMemo } from "react";
 import { presentOf, type Device, type Person } from "../../domain/presence";
-import { isolated, nameOf } from "../../domain/names";
+import { isolated, nameOf, shortId } from "../../domain/names";
 import type { Text } from "../../i18n";
 import type { AuthorView, TopicView } from "../../ipc/bindings";
 import { useApp } from "../../stores/app/app";
@@ -35,6 +35,10 @@ export function deviceName(person: Person, device: Device, t: Text): string {
 /** A person in a sentence. */
 export const called = (author: AuthorView | null, t: Text): string =>
   author === null ? t.private.somebody : isolated(nameOf(author));
+
+/** A person who may be an impostor, with the start of their key as the terminal and their own settings show it. */
+export const calledWithKey = (author: AuthorView): string =>
+  `${isolated(nameOf(author))} (${shortId(author.pubkey)})`;
 
 /** Whom to ask for what only an admin can do, the owner first. */
 export const adminsOf = (persons: readonly Person[], own: string): readonly string[] =>

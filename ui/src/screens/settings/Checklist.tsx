@@ -4,23 +4,32 @@ import { Button } from "../../components/Button";
 import { moveFocus } from "../../components/focus";
 import { Told } from "../../components/Told";
 import { useRead } from "../../components/useRead";
-import { areWiped, hasChecklist, mayTalkAnew, openSteps } from "../../domain/checklist";
+import {
+  areWiped,
+  awaitsAnswers,
+  hasChecklist,
+  mayTalkAnew,
+  openSteps,
+} from "../../domain/checklist";
 import { predecessorOf } from "../../domain/moves";
 import { isolated, nameOf, titleOf } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import { ownDeviceName } from "../../i18n/device-names";
 import * as ipc from "../../ipc";
 import type { AuthorId, ChecklistLine, OwnDevicesView } from "../../ipc/bindings";
+import { useOwn } from "../../stores/app/app";
 import { useBackups } from "../../stores/devices/backups";
 import { useDevices } from "../../stores/devices/devices";
 import { useRemakes } from "../../stores/private/remakes";
 import { useTitles, useTopics } from "../../stores/topics/topics";
+import { SafetyWords } from "../private/SafetyWords";
 import { ADD_DEVICE_ID } from "./AddDevice";
 import { DeclineBackups } from "./AutoBackups";
 import { Line, opening, type Action } from "./ChecklistRow";
 import { MailboxRisk } from "./MailboxRisk";
+import { Newcomers } from "./Newcomers";
 import { Remade } from "./Remake";
-import { statusOf, sentenceOf, TopicLine } from "./TopicLine";
+import { LeftTopicLine, statusOf, sentenceOf, TopicLine } from "./TopicLine";
 
 /** The heading, which gets the focus after a removal. */
 export const CHECKLIST_ID = "checklist-title";
@@ -30,6 +39,7 @@ export function Checklist() {
   const p = t.devices.checklist;
   const view = useDevices((store) => store.view);
   const title = useTitles();
+  const own = useOwn()?.pubkey;
   if (view === null || view.is_removed || !hasChecklist(view.checklist)) return null;
   const { removed, unpaired, lines, elsewhere, open_requests, is_backed_up } = view.checklist;
   const open = openSteps(view.checklist);
@@ -38,7 +48,7 @@ export function Checklist() {
       <h3 id={CHECKLIST_ID} className="setting-label" tabIndex={-1}>
         {p.title}{" "}
         <span role="status" className={open > 0 ? "chip chip-warn" : "chip chip-neutral"}>
-          {p.steps(open)}
+          {open === 0 && awaitsAnswers(view.checklist) ? p.waits : p.steps(open)}
         </span>
       </h3>
       {removed.length === 0 ? null : (
@@ -57,8 +67,23 @@ export function Checklist() {
             {p.unpaired}
           </Line>
         ))}
-        {lines.map((line) => (
-          <TopicLine key={line.topic_id} line={line} mayTalkAnew={mayTalkAnew(view.checklist)} />
+        {lines.map((line) =>
+          line.is_left === true ? (
+            <LeftTopicLine key={line.topic_id} line={line} />
+          ) : (
+            <TopicLine key={line.topic_id} line={line} mayTalkAnew={mayTalkAnew(view.checklist)} />
+          ),
+        )}
+        {view.checklist.renewed_talks?.map(({ with: person, words }) => (
+          <Line
+            key={words}
+            status="waiting"
+            name={isolated(nameOf(person))}
+            actions={[]}
+            remark={<SafetyWords words={words} />}
+          >
+            {p.renewedTalk(isolated(nameOf(person)))}
+          </Line>
         ))}
         <FinishedRemakes lines={lines} />
         {elsewhere.flatMap(({ peer_id, lines: its }) =>
@@ -68,10 +93,14 @@ export function Checklist() {
               status={statusOf(line)}
               name={isolated(title(line.topic))}
               actions={[]}
-              remark={<MailboxRisk line={line} />}
-              newcomers={line.newcomers}
+              remark={
+                <>
+                  <MailboxRisk line={line} />
+                  <Newcomers line={line} />
+                </>
+              }
             >
-              {p.elsewhere(ownDeviceName(peer_id, view, t))} {sentenceOf(line, t)}
+              {p.elsewhere(ownDeviceName(peer_id, view, t))} {sentenceOf(line, own, t)}
             </Line>
           )),
         )}
@@ -83,6 +112,7 @@ export function Checklist() {
       <p className="help">{p.unseen}</p>
       {removed.every((one) => one.is_wiped) ? null : (
         <>
+          {lines.length === 0 ? <p className="help">{p.reportedElsewhere}</p> : null}
           <p className="help">{p.identity}</p>
           <p className="help">{p.phone}</p>
         </>

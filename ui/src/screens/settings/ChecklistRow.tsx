@@ -1,12 +1,8 @@
 // One line of the checklist: its status, its name, what it says, and its buttons.
 import { useId, type ReactNode } from "react";
 import { Button } from "../../components/Button";
-import { Notice } from "../../components/Notice";
 import { StatusIcon } from "../../components/signs/StatusIcon";
 import type { StepStatus } from "../../domain/lanes";
-import { isolated, nameOf, shortNpub } from "../../domain/names";
-import { useText } from "../../i18n";
-import type { AuthorView } from "../../ipc/bindings";
 import { useView, type Overlay } from "../../stores/app/view";
 
 export type Action = { label: string; run: () => void };
@@ -19,14 +15,10 @@ type LineProps = {
   step?: ReactNode;
   /** Stands below the sentence or the step. */
   remark?: ReactNode;
-  /** Who may be the thief. */
-  newcomers?: readonly AuthorView[] | undefined;
   children?: ReactNode;
 };
 
-export function Line({ status, name, actions, step, remark, newcomers = [], children }: LineProps) {
-  const p = useText().devices.checklist;
-  const withKey = (one: AuthorView) => `${isolated(nameOf(one))} (${shortNpub(one.npub)})`;
+export function Line({ status, name, actions, step, remark, children }: LineProps) {
   const nameId = useId();
   return (
     <li>
@@ -37,9 +29,6 @@ export function Line({ status, name, actions, step, remark, newcomers = [], chil
         </p>
         {step ?? <p className="checklist-cure">{children}</p>}
         {remark}
-        {newcomers.length === 0 ? null : (
-          <Notice kind="warn">{p.newcomers(newcomers.map(withKey))}</Notice>
-        )}
         {actions.length === 0 ? null : (
           <div className="device-buttons">
             {actions.map(({ label, run }) => (

@@ -29,7 +29,9 @@ export function OwnDevices() {
   const isArriving =
     added !== null && view?.devices.find(({ peer_id }) => peer_id === added)?.lacks !== 0;
   const list = view?.checklist;
-  const isChanging = list !== undefined && (urgentSteps(list) > 0 || awaitsAnswers(list));
+  const isChanging =
+    list !== undefined &&
+    (urgentSteps(list) > 0 || awaitsAnswers(list) || list.renewed_talks !== undefined);
   usePoll(isArriving || isChanging, ASK_MS, load);
   return (
     <section className="setting" aria-labelledby="devices-title">

@@ -1,11 +1,11 @@
 // The line of the checklist for a topic that is recreated: the button, the invites, and who has come.
-import { Fragment } from "react";
+import { Fragment, type ReactNode } from "react";
 import { Button } from "../../components/Button";
 import { copyText } from "../../components/clipboard";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
 import { useRead } from "../../components/useRead";
-import { isolated, nameOf, shortNpub } from "../../domain/names";
+import { isolated, nameOf, shortId } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AuthorView, RemadeView } from "../../ipc/bindings";
@@ -52,6 +52,12 @@ export function Remade({ old, remade }: RemadeProps) {
       {remade.missing.map((person) => (
         <Missing key={person.pubkey} old={old} remade={remade} person={person} />
       ))}
+      {remade.removed?.map((person) => (
+        <Fragment key={person.pubkey}>
+          <Notice kind="warn">{p.removed(isolated(nameOf(person)), shortId(person.pubkey))}</Notice>
+          <Invite topic={remade.topic_id} person={person} />
+        </Fragment>
+      ))}
       {joined.map(({ person, words }) => (
         <Fragment key={person.pubkey}>
           <p className="checklist-cure">{p.joined(isolated(nameOf(person)))}</p>
@@ -83,10 +89,8 @@ function NobodyKnown({ old }: { old: string }) {
 
 function Missing({ old, remade, person }: RemadeProps & { person: AuthorView }) {
   const p = useText().newKeys.remake;
-  const made = useRemakes(({ invites }) => invites[remade.topic_id]?.[person.pubkey]);
-  const { isBusy, error, ask } = useAsking();
+  const { error, ask } = useAsking();
   const name = isolated(nameOf(person));
-  const make = () => useRemakes.getState().invite(remade.topic_id, person.pubkey);
   const skip = async () => {
     await ipc.skipMember(old, person.pubkey);
     await useDevices.getState().load();
@@ -94,8 +98,29 @@ function Missing({ old, remade, person }: RemadeProps & { person: AuthorView }) 
   return (
     <>
       {remade.newcomers.some(({ pubkey }) => pubkey === person.pubkey) ? (
-        <Notice kind="warn">{p.newcomer(name, shortNpub(person.npub))}</Notice>
+        <Notice kind="warn">{p.newcomer(name, shortId(person.pubkey))}</Notice>
       ) : null}
+      <Invite topic={remade.topic_id} person={person}>
+        <Button size="small" onClick={() => void ask(skip)}>
+          {p.skip(name)}
+        </Button>
+      </Invite>
+      {error === null ? null : <ErrorNotice error={error} />}
+    </>
+  );
+}
+
+type InviteProps = { topic: string; person: AuthorView; children?: ReactNode };
+
+/** Makes and copies one person's invite. `children` are further buttons. */
+function Invite({ topic, person, children }: InviteProps) {
+  const p = useText().newKeys.remake;
+  const made = useRemakes(({ invites }) => invites[topic]?.[person.pubkey]);
+  const { isBusy, error, ask } = useAsking();
+  const name = isolated(nameOf(person));
+  const make = () => useRemakes.getState().invite(topic, person.pubkey);
+  return (
+    <>
       <div className="device-buttons">
         {made === undefined ? (
           <Button size="small" aria-busy={isBusy} onClick={() => void ask(make)}>
@@ -106,9 +131,7 @@ function Missing({ old, remade, person }: RemadeProps & { person: AuthorView }) 
             {p.copy(name)}
           </Button>
         )}
-        <Button size="small" onClick={() => void ask(skip)}>
-          {p.skip(name)}
-        </Button>
+        {children}
       </div>
       {made === undefined ? null : <SafetyWords words={made.words} />}
       {error === null ? null : <ErrorNotice error={error} />}

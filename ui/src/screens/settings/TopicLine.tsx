@@ -2,11 +2,14 @@
 import { Button } from "../../components/Button";
 import { ErrorNotice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
+import { useRead } from "../../components/useRead";
+import { needsCheck } from "../../domain/checklist";
 import type { StepStatus } from "../../domain/lanes";
 import { isNotes, isolated, nameOf } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AuthorId, AuthorView, ChecklistLine, OpenInvites } from "../../ipc/bindings";
+import { useOwn } from "../../stores/app/app";
 import { useDevices } from "../../stores/devices/devices";
 import { restartTalk } from "../../stores/private/requests";
 import { useRoster } from "../../stores/private/roster";
@@ -14,6 +17,7 @@ import { useTitles, useTopics } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
 import { Line, opening, type Action } from "./ChecklistRow";
 import { MailboxRisk } from "./MailboxRisk";
+import { Newcomers } from "./Newcomers";
 import { keepsCure, ReplacementStep } from "./Replacement";
 
 type TopicLineProps = { line: ChecklistLine; mayTalkAnew: boolean };
@@ -22,6 +26,7 @@ export function TopicLine({ line, mayTalkAnew }: TopicLineProps) {
   const t = useText();
   const p = t.devices.checklist;
   const title = useTitles();
+  const own = useOwn()?.pubkey;
   const { error, ask } = useAsking();
   const { topic_id: topic, cure, replacement, open_invites } = line;
   const isOfNotes = useTopics(({ topics }) =>
@@ -35,18 +40,13 @@ export function TopicLine({ line, mayTalkAnew }: TopicLineProps) {
     await useDevices.getState().load();
   };
   const actions = keepsCure(line) ? actionsOf(line, t) : [];
-  let sentence = sentenceOf(line, t);
+  let sentence = sentenceOf(line, own, t);
   if (cure.what === "talk_anew" && isOfNotes) {
     sentence = p.notes;
   } else if (cure.what === "talk_anew" && mayTalkAnew && keepsCure(line)) {
     // The node starts no talk that is over, or for which it finds no safe way.
     sentence = p.stuckTalk;
     actions.push({ label: p.talkAnew, run: () => void ask(() => talkAnew(cure.with)) });
-  }
-  const { all_clear: code } = line;
-  if (code !== undefined) {
-    const run = () => void ask(() => useDevices.getState().giveAllClear(topic, code));
-    actions.push({ label: t.devices.dispute.allClear, run });
   }
   // The new topic has the name by which the user knows the old one.
   const name =
@@ -56,8 +56,13 @@ export function TopicLine({ line, mayTalkAnew }: TopicLineProps) {
       status={statusOf(line)}
       name={isolated(title(name))}
       actions={actions}
-      remark={<MailboxRisk line={line} />}
-      newcomers={line.newcomers}
+      remark={
+        <>
+          <MailboxRisk line={line} />
+          <Newcomers line={line} />
+          <EndLine line={line} />
+        </>
+      }
       step={
         <>
           {replacement === undefined ? (
@@ -70,6 +75,41 @@ export function TopicLine({ line, mayTalkAnew }: TopicLineProps) {
         </>
       }
     />
+  );
+}
+
+/** The line of a topic that was left shortly before the theft was reported, perhaps by the thief. */
+export function LeftTopicLine({ line }: { line: ChecklistLine }) {
+  const p = useText().devices.checklist;
+  const { cure } = line;
+  const other = cure.what === "talk_anew" ? cure.with : null;
+  // After a failure a direct message keeps the name of its topic.
+  const { value: profile } = useRead(other === null ? null : ipc.profile, [other ?? ""]);
+  const name = profile === null ? line.topic : nameOf(profile.author);
+  const step = cure.what === "talk_anew" || cure.what === "found_anew" ? cure.what : "ask_admin";
+  return (
+    <Line status="waiting" name={isolated(name)} actions={[]} remark={<EndLine line={line} />}>
+      {p.left.why} {p.left.steps[step]}
+    </Line>
+  );
+}
+
+function EndLine({ line }: { line: ChecklistLine }) {
+  const { left, stopWaiting } = useText().devices.checklist;
+  const { isBusy, error, ask } = useAsking();
+  if (line.can_end !== true) return null;
+  const p = line.is_left === true ? left.end : stopWaiting;
+  const end = () => useDevices.getState().endLine(line.topic_id);
+  return (
+    <>
+      <p className="checklist-cure">{p.when}</p>
+      <div className="device-buttons">
+        <Button size="small" aria-busy={isBusy} onClick={() => void ask(end)}>
+          {p.do}
+        </Button>
+      </div>
+      {error === null ? null : <ErrorNotice error={error} />}
+    </>
   );
 }
 
@@ -97,22 +137,33 @@ function Revoke({ topic, invites }: { topic: string; invites: OpenInvites }) {
   );
 }
 
-export function statusOf({
-  cure,
-  unheard,
-  newcomers = [],
-  open_invites,
-}: ChecklistLine): StepStatus {
-  if (cure.what === "shut_out") return unheard.length + newcomers.length === 0 ? "done" : "trying";
-  return cure.what === "keep_running" && open_invites === undefined ? "trying" : "waiting";
+export function statusOf(line: ChecklistLine): StepStatus {
+  const { cure, unheard, is_ended } = line;
+  if (is_ended === true) return "not-used";
+  if (needsCheck(line)) return "waiting";
+  if (cure.what === "shut_out") return unheard.length === 0 ? "done" : "trying";
+  return cure.what === "keep_running" ? "trying" : "waiting";
 }
 
-export function sentenceOf({ cure, heard, unheard, open_invites }: ChecklistLine, t: Text): string {
+/** `own` is the user's key. A line waits for their other devices too. */
+export function sentenceOf(line: ChecklistLine, own: AuthorId | undefined, t: Text): string {
   const p = t.devices.checklist;
+  const { cure, heard, unheard, newcomers = [], open_invites } = line;
   if (open_invites !== undefined) return p.invites.open(open_invites.count);
-  if (cure.what !== "shut_out" || heard.length === 0) return p.cures[cure.what];
+  if (cure.what !== "shut_out" && cure.what !== "keep_running") return p.cures[cure.what];
+  if (newcomers.length > 0) return p.newcomers.check;
+  if (cure.what === "keep_running" || heard.length + unheard.length === 0)
+    return p.cures[cure.what];
   const named = (people: readonly AuthorView[]) => people.map((one) => isolated(nameOf(one)));
-  return unheard.length === 0 ? p.heard(named(heard)) : p.partly(named(heard), named(unheard));
+  if (unheard.length === 0) return p.heard(named(heard));
+  const others = named(unheard.filter(({ pubkey }) => pubkey !== own));
+  if (line.is_ended === true) return p.ended(others);
+  const sentences = [
+    ...(heard.length === 0 ? [] : [p.partly(named(heard))]),
+    ...(others.length === 0 ? [] : [p.unheard(others)]),
+    ...(others.length === unheard.length ? [] : [p.ownUnheard]),
+  ];
+  return sentences.join(" ");
 }
 
 function actionsOf({ topic_id: topic, cure, newcomers = [] }: ChecklistLine, t: Text): Action[] {

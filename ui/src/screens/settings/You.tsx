@@ -9,6 +9,7 @@ import { Field } from "../../components/Field";
 import { Name, NameKey } from "../../components/Name";
 import { ErrorNotice } from "../../components/Notice";
 import { useRead } from "../../components/useRead";
+import { shortId } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AppError, AuthorView } from "../../ipc/bindings";
@@ -115,6 +116,9 @@ export function You({ own }: { own: AuthorView }) {
           </Button>
         </p>
         <p className="help">{t.yourKeyHelp}</p>
+        <p className="help">
+          {t.yourShortKey} <code className="selectable">{shortId(own.pubkey)}</code>
+        </p>
       </Details>
     </Group>
   );

@@ -157,7 +157,7 @@ describe("the checklist", () => {
     const lines = [{ topic: "school", topic_id: "7".repeat(64), cure, ...NOBODY }];
     checklist.elsewhere = [{ peer_id: "5".repeat(64), lines }];
     await list().findByText(/Only .*shelf.* knows this topic/);
-    line("編集部").getByText(/shut out for .*Henrik Sørensen.* has not received the change/);
+    line("編集部").getByText(/has received the change. Not every device of .*Henrik Sørensen/);
     screen.getByRole("heading", { name: "Checklist 4 steps left" });
   });
 

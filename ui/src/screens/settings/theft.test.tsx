@@ -5,7 +5,7 @@ import type { ChecklistLine, ChecklistView, RemadeView } from "../../ipc/binding
 import { topicId } from "../../ipc/mock";
 import { losePhone } from "../../ipc/mock/devices";
 import { IN_USE } from "../../ipc/mock/mailbox";
-import { KEN, LEA } from "../../ipc/mock/people";
+import { KEN, LEA, MINATO } from "../../ipc/mock/people";
 import { useDevices } from "../../stores/devices/devices";
 import { useView } from "../../stores/app/view";
 import { useTopics } from "../../stores/topics/topics";
@@ -75,20 +75,91 @@ it("open invites are revoked in one step, or by whom the line names", async () =
   expect(checklist.queryByRole("button")).toBeNull();
 });
 
-it("whoever may be the thief is named, and the user can vouch for them", async () => {
-  const line: ChecklistLine = { ...LINE, cure: { what: "shut_out" }, newcomers: [KEN] };
+it("newcomers are named with their keys and inviters, and one button vouches for them", async () => {
   const allClear = vi.fn(() => null);
-  const { checklist, press } = await openChecklist(
-    { lines: [{ ...line, all_clear: "3f3f" }] },
-    { "topic.all_clear": allClear },
-  );
-  checklist.getByText(/Ken.*came by an invite that the thief may have read/);
+  const { mock, checklist, show, press } = await openChecklist({}, { "topic.all_clear": allClear });
+  const named = [
+    { person: KEN, invited_by: mock.world.own },
+    { person: LEA, invited_by: KEN },
+    { person: MINATO, invited_by: null },
+  ];
+  const line = { ...LINE, newcomers: [KEN, LEA, MINATO], named, all_clear: "3f3f" };
+  await show({ lines: [line] });
+  checklist.getByText("Check who has joined recently.");
+  checklist.getByRole("heading", { name: /1\sstep left/ });
+  const [ken, lea, minato] = document.querySelectorAll(".newcomers li");
+  expect(ken).toHaveTextContent(`(${KEN.pubkey.slice(0, 8)}), invited in your name`);
+  expect(lea).toHaveTextContent(new RegExp(`invited by .Ken.*\\(${KEN.pubkey.slice(0, 8)}\\)$`));
+  expect(minato).toHaveTextContent("with the owner key");
   checklist.getByRole("button", { name: "Show the members" });
-  await press("All is well");
+  await press("I have checked them all");
   expect(allClear.mock.calls).toEqual([[{ topic: `id:${topicId(TOPIC)}`, code: "3f3f" }]]);
+
+  // Only the device that reported the theft can vouch for them.
+  await show({ elsewhere: [{ peer_id: "5".repeat(64), lines: [{ ...LINE, newcomers: [KEN] }] }] });
+  expect(document.querySelector(".newcomers")).toHaveTextContent(KEN.pubkey.slice(0, 8));
+  expect(checklist.queryByRole("button")).toBeNull();
 });
 
-it("recreating makes the invites, but none for a newcomer", async () => {
+it("a member finds the form of their key that the checklist shows", async () => {
+  const { mock, user } = await openApp();
+  act(() => {
+    useView.getState().openSettings("you");
+  });
+  await user.click(await screen.findByRole("button", { name: "Details" }));
+  screen.getByText(mock.world.own.pubkey.slice(0, 8));
+});
+
+it("a line that waits for devices is not done, and once ended does not say shut out", async () => {
+  const { mock, checklist, show, press } = await openChecklist({});
+  const unheard = [KEN, mock.world.own];
+  const line: ChecklistLine = { ...LINE, cure: { what: "shut_out" }, unheard };
+  await show({ lines: [{ ...line, can_end: true }] });
+  checklist.getByRole("heading", { name: "Checklist waiting for devices" });
+  checklist.getByText(/^Not every device of .Ken.{0,12} has .* One of your own devices/);
+  expect(checklist.queryByText(/shut out/)).toBeNull();
+  await press("Stop waiting");
+  expect(argsOf(mock, "topic.end_line")).toEqual([{ topic: TOPIC }]);
+  await show({ lines: [{ ...line, is_ended: true }] });
+  checklist.getByRole("heading", { name: "Checklist done" });
+  checklist.getByText(/^Ended by you, before every device of .Ken/);
+  expect(checklist.queryByText(/shut out/)).toBeNull();
+  expect(document.querySelector(".checklist .status-icon-done")).toBeNull();
+  expect(checklist.queryByRole("button")).toBeNull();
+});
+
+it("a topic that was left has a line that only the user ends", async () => {
+  const left = { ...LINE, is_left: true, can_end: true };
+  const { mock, checklist, show, press } = await openChecklist({
+    lines: [{ ...left, cure: { what: "ask_admin" } }],
+  });
+  checklist.getByText(/was left shortly before.*Ask an admin to remove you/);
+  await press("Mark as done");
+  expect(argsOf(mock, "topic.end_line")).toEqual([{ topic: TOPIC }]);
+  await show({ lines: [{ ...left, cure: { what: "talk_anew", with: LEA.pubkey } }] });
+  await checklist.findByText(/^.Léa Fournier/);
+  expect(checklist.getAllByRole("button")).toHaveLength(1);
+});
+
+it("no direct message is started again while a line names newcomers", async () => {
+  const talk: ChecklistLine = {
+    ...LINE,
+    topic_id: topicId("talk"),
+    cure: { what: "talk_anew", with: KEN.pubkey },
+  };
+  const { checklist, show } = await openChecklist({ lines: [talk, LINE] });
+  checklist.getByRole("button", { name: "Leave and start again" });
+  await show({ lines: [talk, { ...LINE, newcomers: [LEA] }] });
+  expect(checklist.queryByRole("button", { name: "Leave and start again" })).toBeNull();
+});
+
+it("a renewed direct message is a step, with the words to say", async () => {
+  const { checklist } = await openChecklist({ renewed_talks: [{ with: KEN, words: WORDS }] });
+  checklist.getByRole("heading", { name: /1\sstep left/ });
+  expect(checklist.getByText(/Phone .Ken/).nextElementSibling).toHaveTextContent(WORDS);
+});
+
+it("recreating makes the invites, but none for a newcomer or for somebody who is out", async () => {
   const remade: RemadeView = {
     topic: TOPIC,
     topic_id: topicId(TOPIC),
@@ -96,6 +167,7 @@ it("recreating makes the invites, but none for a newcomer", async () => {
     is_finished: false,
     missing: [KEN, LEA],
     newcomers: [LEA],
+    removed: [MINATO],
     joined: [],
     doubtful_entries: [],
   };
@@ -117,6 +189,9 @@ it("recreating makes the invites, but none for a newcomer", async () => {
   checklist.getByText(/did not know .* when you reported the theft/);
   expect(checklist.getByText(/has joined/).nextElementSibling).toHaveTextContent(WORDS);
   checklist.getByTitle("door");
+  checklist.getByText(/みなと.* is out now/);
+  await press(/^Make an invite for .みなと/);
+  await checklist.findByRole("button", { name: /^Copy the invite for .みなと/ });
   await show({ lines: lineWith({ ...remade, missing: [], is_finished: true }) });
   checklist.getByText(/the old topic has stopped/);
   expect(checklist.queryByRole("button", { name: /Leave/ })).toBeNull();

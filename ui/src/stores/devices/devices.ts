@@ -15,6 +15,8 @@ type DevicesStore = {
   refresh: Paced;
   /** Ends the warning that has this code. */
   giveAllClear: (topic: string, code: string) => Promise<void>;
+  /** Ends a line that waits only for devices, or whose topic was left. */
+  endLine: (topic: string) => Promise<void>;
 };
 
 export const useDevices = create<DevicesStore>((set, get) => {
@@ -27,15 +29,22 @@ export const useDevices = create<DevicesStore>((set, get) => {
       set({ error: ipc.errorOf(thrown) });
     }
   };
-  const giveAllClear = async (topic: string, code: string) => {
+  const loadAfter = async (request: Promise<unknown>) => {
     try {
-      await ipc.giveAllClear(topic, code);
+      await request;
     } finally {
       // The node refuses if more has come in, which the user must then see.
       await load();
     }
   };
-  return { view: null, error: null, load, refresh: paced(REFRESH_MS, load), giveAllClear };
+  return {
+    view: null,
+    error: null,
+    load,
+    refresh: paced(REFRESH_MS, load),
+    giveAllClear: (topic, code) => loadAfter(ipc.giveAllClear(topic, code)),
+    endLine: (topic) => loadAfter(ipc.endLine(topic)),
+  };
 });
 
 /** Whether this device is a limited one. */
