@@ -16,6 +16,15 @@ export const movesEn = {
     `${name} has recreated ${topic}. The new topic gets its name and shows the earlier messages. The old one stops.`,
   compare: (name: string) =>
     `A thief can write as ${name} too. Move only if ${name} has told you these words by voice.`,
+  eachDevice: "This moves only this computer. If you have others, move on each of them too.",
+  inYourName:
+    "That was done in your name. Move only if you recreated the topic yourself. Otherwise a thief has one of your devices: remove it in the settings.",
+  pairAgain: "The new topic arrives here once this device is paired with the one that made it.",
+  alsoMoves: (name: string, topic: string) =>
+    `${name} has recreated ${topic}. If this invite is to the new topic, you join it and then move: it gets the name and shows the earlier messages, and the old one stops.`,
+  heardWords: (name: string) => `${name} has told me these five words by voice`,
+  joinAndMove: "Join and move",
+  notAgreed: "You have accepted the invite, but kukuri will ask again before it moves.",
   leftBehind: (count: number) =>
     `Some members may lack ${count === 1 ? "a message" : `${count} messages`} of yours, and the move does not bring ${count === 1 ? "it" : "them"}:`,
   lacking: (names: readonly string[]) => `not confirmed by ${names.join(", ")}`,
@@ -23,7 +32,7 @@ export const movesEn = {
   notForwarded: (count: number) =>
     `Could not forward ${count} of your messages. They are among the earlier ones.`,
   missing: (date: string) => `Earlier messages from ${date} on may be missing`,
-  doubtful: "May be the thief’s: it came after the theft was reported",
+  doubtful: "May be the thief’s: it was edited, or came after the theft was reported",
   doubtfulName: (name: string) => `${name} (may be the thief)`,
   noSafeTopic: (name: string) =>
     `A thief may read every topic that you share with ${name}, so send this invite outside kukuri.`,

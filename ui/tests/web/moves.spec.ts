@@ -25,6 +25,8 @@ async function openFamily(page: Page, nodes: Nodes): Promise<[KukuriNode, Kukuri
   await ken.signIn(page);
   await row(page, "family").click();
   await hasPicture(page, "main article");
+  // Messages that Mika has not confirmed would give the move a question of its own.
+  await expect.poll(() => ken.request("topic.unconfirmed", { topic: "family" })).toEqual([]);
   return [mika, ken];
 }
 
@@ -42,14 +44,12 @@ async function remake(mika: KukuriNode) {
   return mika.request("topic.invite", { topic: `id:${topic_id}`, once: true });
 }
 
-/** From the warning to the question whether to move. */
-async function accept(page: Page, invite: { ticket: string; words: string }): Promise<void> {
+/** From the warning to the invite's question. */
+async function readInvite(page: Page, invite: { ticket: string; words: string }): Promise<void> {
   await warning(page).getByRole("button", { name: "Use an invite" }).click();
   await page.locator("#join-invite").fill(invite.ticket);
   await page.locator(".dialog-foot .button-main").click();
-  await page.locator(".claims-tick input").check();
-  await page.locator(".dialog-foot .button-main").click();
-  await expect(dialog(page)).toContainText("Move to the new topic?");
+  await expect(dialog(page)).toContainText("you join it and then move");
   await expect(dialog(page).locator(".safety-words")).toHaveText(invite.words);
 }
 
@@ -62,8 +62,10 @@ test("a member is warned, moves, reads the earlier posts, and goes back", async 
   await expect(warning(page)).toContainText(/Mika. has recreated this topic/);
   await expect(composer(page)).toHaveCount(0);
 
-  await accept(page, invite);
-  await dialog(page).getByRole("button", { name: "Move", exact: true }).click();
+  await readInvite(page, invite);
+  await page.locator(".claims-tick input").check();
+  await button(page, "Join and move").click();
+  await expect(warning(page)).toHaveCount(0);
   await expect(heading(page)).toHaveText(/family$/);
   await expect(postTexts(page).first()).toHaveText("Who brings the cake?");
   await expect(page.locator("nav")).not.toContainText(/family-|Topics you left/);
@@ -127,7 +129,9 @@ test.describe("on a phone", () => {
 
   test("the warning leads back to a question that was closed", async ({ page, nodes }) => {
     const [mika, ken] = await openFamily(page, nodes);
-    await accept(page, await remake(mika));
+    await readInvite(page, await remake(mika));
+    await button(page, "Join without checking").click();
+    await expect(dialog(page)).toContainText("Move to the new topic?");
     await dialog(page).getByRole("button", { name: "Close" }).click();
     await page.goto(ken.url + (await ken.pathOf("family")));
     await warning(page).getByRole("button", { name: "Move" }).click();

@@ -77,18 +77,16 @@ async fn desktop_a_family_moves_after_the_theft_of_the_owners_laptop() -> anyhow
     ken.find("#join-invite").await?.send_keys(ticket).await?;
     press(&ken, MAIN_BUTTON).await?;
     press(&ken, ".claims-tick input").await?;
-    press(&ken, MAIN_BUTTON).await?;
-    shows(&ken, ".dialog", "に移動しますか").await?;
-    // Her line is done by now, and still has the words that he asks for.
-    shows(&mika, ".checklist", "Ken has joined").await?;
-    shows(&mika, ".checklist", "the old topic has stopped").await?;
-    ensure!(
-        words(&ken).await? == words(&mika).await?,
-        "the words differ"
-    );
+    shows(&ken, ".dialog", "参加して移動する").await?;
+    let heard = words(&mika).await?;
+    ensure!(words(&ken).await? == heard, "the words differ");
     keep(&ken, "theft-question-ja.png").await?;
     press(&ken, MAIN_BUTTON).await?;
     no_dialog(&ken).await?;
+    // Her line is done by now, and still has the words, in case he asks for them later.
+    shows(&mika, ".checklist", "Ken has joined").await?;
+    shows(&mika, ".checklist", "the old topic has stopped").await?;
+    ensure!(words(&mika).await? == heard, "her words have changed");
     ken.find("h1 bdi[title='family']").await?;
     shows(&ken, ".timeline", "Sunday at the lake").await?;
     say(&ken, "Moved in").await?;

@@ -1,22 +1,38 @@
 // An invite before it is used: what it claims, and the words to compare. Nothing is
-// sent before the button is pressed.
+// sent before the button is pressed. If the inviter has recreated a topic, the same words answer for the move.
 import { useState } from "react";
-import { Lock } from "lucide-react";
+import { History, Lock, Laptop, Phone } from "lucide-react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
+import { Fact } from "../../components/Fact";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { Tick } from "../../components/Tick";
 import { useAsking } from "../../components/useAsking";
+import { useRead } from "../../components/useRead";
 import { isolated, nameOf } from "../../domain/names";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
-import type { TicketPreview } from "../../ipc/bindings";
+import * as ipc from "../../ipc";
+import type { TicketPreview, TopicId } from "../../ipc/bindings";
+import { agreeToMove } from "../../stores/private/moves";
 import { openAdded } from "../../stores/topics/joining";
-import { useTopics } from "../../stores/topics/topics";
+import { useTopicName, useTopics } from "../../stores/topics/topics";
 import { SafetyWords } from "./SafetyWords";
 
 type CheckProps = { ticket: string; claims: TicketPreview; onClose: () => void };
+
+/**
+ * The topic from which joining also moves the user. There is none if a member may lack messages of theirs: the
+ * question of the move then comes by itself, because it offers to forward them.
+ */
+function useOldTopic({ replaces }: TicketPreview): TopicId | null {
+  const old = replaces?.topic_id;
+  const { value } = useRead(old === undefined ? null : ipc.unconfirmed, [old ?? ""]);
+  // Disappearing messages cannot be forwarded.
+  const hasNone = value?.every(({ expires_at }) => expires_at !== undefined) === true;
+  return old !== undefined && hasNone ? old : null;
+}
 
 export function CheckInvite({ ticket, claims, onClose }: CheckProps) {
   const t = useText();
@@ -26,6 +42,10 @@ export function CheckInvite({ ticket, claims, onClose }: CheckProps) {
   const { isBusy, error, ask } = useAsking({ keepsError: true });
   const { inviter, topic } = claims;
   const by = inviter.name === null ? null : isolated(nameOf(inviter));
+  const old = useOldTopic(claims);
+  const oldName = isolated(useTopicName(old));
+  const owner = isolated(nameOf(inviter));
+  const checkedVerb = old === null ? p.join(isolated(topic)) : t.moves.joinAndMove;
   const now = Date.now();
   const endsAt = claims.expires_at === null ? null : Date.parse(claims.expires_at);
   const end = endsAt === null ? null : moment(endsAt, now, language);
@@ -34,6 +54,7 @@ export function CheckInvite({ ticket, claims, onClose }: CheckProps) {
     const { accept, topics } = useTopics.getState();
     const joined = await accept(ticket, inviter);
     if ("code" in joined) return joined;
+    if (old !== null && isCompared) await agreeToMove(joined.id, old);
     onClose();
     openAdded(joined, topics.some(({ id }) => id === joined.id) ? joined.name : topic);
   };
@@ -50,7 +71,7 @@ export function CheckInvite({ ticket, claims, onClose }: CheckProps) {
               aria-busy={isBusy}
               onClick={() => void ask(join)}
             >
-              {isBusy ? t.joining : isCompared ? p.join(isolated(topic)) : p.joinUnchecked}
+              {isBusy ? t.joining : isCompared ? checkedVerb : p.joinUnchecked}
             </Button>
           )}
         </>
@@ -65,9 +86,16 @@ export function CheckInvite({ ticket, claims, onClose }: CheckProps) {
           {by === null ? null : <p className="dialog-text">{t.start.accept.from(by)}</p>}
         </div>
       </div>
+      {old === null ? null : (
+        <ul className="facts-list">
+          <Fact icon={History}>{t.moves.alsoMoves(owner, oldName)}</Fact>
+          <Fact icon={Laptop}>{t.moves.eachDevice}</Fact>
+          <Fact icon={Phone}>{t.moves.compare(owner)}</Fact>
+        </ul>
+      )}
       <SafetyWords words={claims.words} />
       <Tick isOn={isCompared} onChange={setCompared} hasFirstFocus>
-        {t.start.accept.same(by)}
+        {old === null ? t.start.accept.same(by) : t.moves.heardWords(owner)}
       </Tick>
       <p className="help dialog-remark">{t.start.accept.why}</p>
       <p className="help">{t.start.accept.seen}</p>

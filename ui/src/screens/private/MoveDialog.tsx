@@ -1,6 +1,6 @@
 // The questions before a move to a recreated topic, and before its undoing. `topic` is the new one.
 import { useState } from "react";
-import { History, Phone, TriangleAlert, Undo2 } from "lucide-react";
+import { History, Laptop, Phone, TriangleAlert, Undo2 } from "lucide-react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { Fact } from "../../components/Fact";
@@ -12,6 +12,7 @@ import { isolated, nameOf } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AppError, MoveOfferView, TopicView } from "../../ipc/bindings";
+import { useOwn } from "../../stores/app/app";
 import { useToasts } from "../../stores/app/toasts";
 import { forwardUnconfirmed } from "../../stores/private/moves";
 import { useTopic, useTopicName, useTopics } from "../../stores/topics/topics";
@@ -60,6 +61,7 @@ export function MoveDialog({ topic, onClose }: MoveProps) {
   const { value: offer, error: unread } = useRead(ipc.moveOffer, [topic]);
   const { isBusy, error, ask } = useAsking();
   const oldName = isolated(useTopicName(useTopic(topic)?.replaces?.topic_id ?? topic));
+  const own = useOwn();
   const [forwards, setForwards] = useState(false);
   const move = async () => {
     const failed = arrive(await useTopics.getState().move(topic), (t) => t.moves.done);
@@ -91,6 +93,10 @@ export function MoveDialog({ topic, onClose }: MoveProps) {
         <>
           <ul className="facts-list">
             <Fact icon={History}>{p.does(name, oldName)}</Fact>
+            <Fact icon={Laptop}>{p.eachDevice}</Fact>
+            {offer.by.pubkey === own?.pubkey ? (
+              <Fact icon={TriangleAlert}>{p.inYourName}</Fact>
+            ) : null}
             {offer.words === null ? null : <Fact icon={Phone}>{p.compare(name)}</Fact>}
           </ul>
           {offer.words === null ? null : <SafetyWords words={offer.words} />}

@@ -5,6 +5,7 @@ import { useAsking } from "../../components/useAsking";
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { ReplacedView } from "../../ipc/bindings";
+import { useOwn } from "../../stores/app/app";
 import { useTopics } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
 
@@ -14,8 +15,11 @@ export function Replaced({ topic, replaced }: { topic: string; replaced: Replace
   const p = t.moves;
   const { isBusy, error, ask } = useAsking();
   const name = isolated(nameOf(replaced.by));
+  const isOwn = useOwn()?.pubkey === replaced.by.pubkey;
   const next = replaced.new_topic_id;
   const isWaiting = replaced.waits_for !== undefined;
+  const howToJoin = isOwn ? p.pairAgain : p.askForInvite(name);
+  const advice = isWaiting ? p.waitsToBeLetIn(name) : howToJoin;
   const goOn = () => {
     const { setOverlay } = useView.getState();
     setOverlay(next === null ? { kind: "join", as: "invite" } : { kind: "move", topic: next });
@@ -28,7 +32,8 @@ export function Replaced({ topic, replaced }: { topic: string; replaced: Replace
     <div className="timeline-over timeline-replaced" data-arrows="4">
       <Notice kind="warn">
         <p>{p.recreated(name)}</p>
-        {next === null ? <p>{(isWaiting ? p.waitsToBeLetIn : p.askForInvite)(name)}</p> : null}
+        {isOwn ? <p>{p.inYourName}</p> : null}
+        {next === null ? <p>{advice}</p> : null}
         <div className="notice-actions">
           {isWaiting ? null : (
             <Button size="small" look="main" onClick={goOn}>

@@ -8,13 +8,14 @@ import { topicId, type Mock } from "../../ipc/mock";
 import { FAMILY, KEN_TALK } from "../../ipc/mock/family";
 import { mockError } from "../../ipc/mock/errors";
 import { KEN } from "../../ipc/mock/people";
+import { TICKET } from "../../ipc/mock/private";
 import { ANEW } from "../../ipc/mock/talks";
 import { talkTo, useRequests } from "../../stores/private/requests";
 import { useUndelivered } from "../../stores/private/undelivered";
 import { useTopics } from "../../stores/topics/topics";
 import { applyBatch } from "../../stores/app/news";
 import { useView } from "../../stores/app/view";
-import { answerWith, argsOf, composer, openFamily, topics } from "../../testing/app";
+import { answerWith, argsOf, composer, openFamily, topics, type Answers } from "../../testing/app";
 
 const CIRCLE = "book circle";
 const OTHER = topicId(CIRCLE);
@@ -113,6 +114,78 @@ it("an offer is asked once, in place of a new name, and Enter does not answer it
   await user.keyboard("{Escape}");
   change(mock, FAMILY, { unread: 1 });
   expect(screen.queryByRole("dialog")).toBeNull();
+});
+
+const NEW = topicId("boat-share");
+const OFFERED = { topic: FAMILY, topic_id: topicId(FAMILY), state: "offered" } as const;
+
+/** Opens an invite of Ken, who has recreated the family's topic. */
+async function openNewInvite(answers: Answers = {}) {
+  const app = await openFamily();
+  change(app.mock, FAMILY, { replaced: REPLACED });
+  const unconfirmed = vi.fn(answers["topic.unconfirmed"] ?? (() => []));
+  answerWith(app.mock, { ...answers, "topic.unconfirmed": unconfirmed });
+  const claims = { topic: "boat-share", inviter: KEN, once: true, expires_at: null, words: WORDS };
+  act(() => {
+    const replaces = { topic: FAMILY, topic_id: topicId(FAMILY) };
+    useView
+      .getState()
+      .setOverlay({ kind: "check-invite", ticket: TICKET, claims: { ...claims, replaces } });
+  });
+  await waitFor(() => expect(unconfirmed).toHaveReturned());
+  const press = async (name: string | RegExp) => {
+    await app.user.click(await screen.findByRole("button", { name }));
+    await waitFor(() => expect(useView.getState().topic).toBe(NEW));
+  };
+  return { ...app, press };
+}
+
+it("an invite of somebody who has recreated a topic asks once, for both steps", async () => {
+  const { mock, user, press } = await openNewInvite();
+  await user.click(await screen.findByRole("checkbox", { name: /five words by voice/ }));
+  screen.getByText(/you join it and then move/);
+  await press("Join and move");
+  expect(argsOf(mock, "topic.agree_to_move")).toMatchObject([{ topic: "boat-share" }]);
+  change(mock, "boat-share", { standing: "in", replaces: OFFERED });
+  expect(useView.getState().overlay).toBeNull();
+  // The user has agreed to leave only the topic that the question named.
+  change(mock, "boat-share", { replaces: { ...OFFERED, topic: CIRCLE, topic_id: OTHER } });
+  expect(useView.getState().overlay).toEqual({ kind: "move", topic: NEW });
+});
+
+it("whoever has not heard the words only joins, and is asked about the move", async () => {
+  const { mock, press } = await openNewInvite();
+  await screen.findByText(/you join it and then move/);
+  await press("Join without checking");
+  expect(argsOf(mock, "topic.agree_to_move")).toEqual([]);
+  change(mock, "boat-share", { standing: "in", replaces: OFFERED });
+  expect(useView.getState().overlay).toEqual({ kind: "move", topic: NEW });
+});
+
+it("the move keeps its own question if there are messages to forward", async () => {
+  const message = { id: "a", text: "dinner at six", lacking: [KEN], is_confirmed_by_any: false };
+  const { mock, user, press } = await openNewInvite({ "topic.unconfirmed": () => [message] });
+  await user.click(screen.getByRole("checkbox"));
+  await press(/^Join .boat-share/);
+  expect(argsOf(mock, "topic.agree_to_move")).toEqual([]);
+});
+
+it("a move in the user's own name is only offered, with a warning", async () => {
+  const { mock } = await openFamily();
+  const by = mock.world.own;
+  change(mock, FAMILY, { replaced: { ...REPLACED, by } });
+  screen.getByText(/done in your name/);
+  expect(document.body).not.toHaveTextContent(/for an invite outside/);
+  const topic_id = topicId(FAMILY);
+  const offer = { topic: FAMILY, topic_id, old_topic: CIRCLE, old_topic_id: OTHER, by };
+  answerWith(mock, {
+    "topic.move_offer": () => ({ ...offer, words: null, unconfirmed: [], messages: [] }),
+  });
+  change(mock, FAMILY, { replaces: { topic: CIRCLE, topic_id: OTHER, state: "offered" } });
+  const dialog = within(await screen.findByRole("dialog"));
+  await dialog.findByText(/done in your name/);
+  dialog.getByText(/move on each of them too/);
+  expect(argsOf(mock, "topic.move")).toEqual([]);
 });
 
 it("the founder's old topic says why it runs, and leads to the new one", async () => {

@@ -1,5 +1,6 @@
-// Keeps the screen in step with moves to recreated topics, on whichever device the user makes them. Must never
-// move the user unasked: a thief can offer a move too.
+// Keeps the screen in step with moves to recreated topics, on whichever screen of this node the user makes them.
+// Must never move the user unasked: a thief can offer a move too.
+import { create } from "zustand";
 import { predecessorOf, successorOf } from "../../domain/moves";
 import { timerRevision } from "../../domain/timer";
 import { unreadAfterMark } from "../../domain/unread";
@@ -16,6 +17,21 @@ import { useToasts } from "../app/toasts";
 import { useView } from "../app/view";
 import { changeMessage, useOutbox } from "../writing/outbox";
 
+/** The moves that the node will make by itself: the old topic, by the id of the new one. */
+export const useAgreedMoves = create<Readonly<Record<TopicId, TopicId>>>(() => ({}));
+
+/** Has the node move from `old` as soon as `topic` offers that. After a failure the user is asked again then. */
+export async function agreeToMove(topic: TopicId, old: TopicId): Promise<void> {
+  try {
+    await ipc.agreeToMove(topic, old);
+    useAgreedMoves.setState({ [topic]: old });
+    useTopics.getState().refresh();
+  } catch (thrown) {
+    const error = ipc.errorOf(thrown);
+    useToasts.getState().show({ kind: "error", text: (t) => t.moves.notAgreed, error });
+  }
+}
+
 /** Follows moves and their offers, until the returned function is called. */
 export function watchMoves(own: string): () => void {
   const asked = new Set<TopicId>();
@@ -23,6 +39,7 @@ export function watchMoves(own: string): () => void {
     const { screen, topic: shown, overlay, setOverlay } = useView.getState();
     const topic = useTopics.getState().topics.find(({ id }) => id === shown);
     if (screen !== "topic" || topic?.replaces?.state !== "offered" || asked.has(topic.id)) return;
+    if (useAgreedMoves.getState()[topic.id] === topic.replaces.topic_id) return;
     // A move settles the name, so that question gives way. Any other dialog is finished first.
     const asksForName = overlay?.kind === "rename" && overlay.taken !== undefined;
     if (overlay !== null && !asksForName) return;
