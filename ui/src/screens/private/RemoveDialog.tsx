@@ -6,11 +6,11 @@ import { Avatar } from "../../components/Avatar";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { Fact } from "../../components/Fact";
-import { Name, NameKey } from "../../components/Name";
+import { Name } from "../../components/Name";
 import { ErrorNotice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
 import { invitedBy } from "../../domain/changes";
-import { isolated, nameOf } from "../../domain/names";
+import { isolated, nameOf, shortId } from "../../domain/names";
 import type { Person } from "../../domain/presence";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
@@ -109,7 +109,8 @@ function Removal({ topic, person, persons, hindrance, onClose }: RemovalProps) {
       <div className="removal-who">
         <Avatar pubkey={author.pubkey} size={40} />
         <div className="grow">
-          <Name author={author} /> {author.name === null ? null : <NameKey author={author} />}
+          {/* After a theft, the victim's checklist names people by this form of their key. */}
+          <Name author={author} /> <span className="key">{shortId(author.pubkey)}</span>
           <p className="person-how">
             {p.member(since, inviter === null ? null : called(inviter, t), person.devices.length)}
           </p>

@@ -331,6 +331,7 @@ describe("a removal", () => {
     const { user, mock } = await ask();
     const name = isolated("みなと");
     for (const text of [
+      MINATO.pubkey.slice(0, 8),
       `New messages and values no longer reach ${name}.`,
       "The open invite stops working. The person it was for needs a new one.",
       `${name} keeps what was read here, and can show it to others.`,
