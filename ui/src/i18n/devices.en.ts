@@ -132,7 +132,7 @@ export const devicesEn = {
         found_anew: "The thief has its owner key. Tell the members, and make a new topic.",
         talk_anew: "Ask the other person to leave it too, and start a new direct message.",
       },
-      end: { when: "If you left it yourself, there is nothing to do.", do: "Mark as done" },
+      end: { when: "Mark it as done after that, or if you left it yourself.", do: "Mark as done" },
     },
     renewedTalk: (name: string) =>
       `kukuri has started this direct message again. Phone ${name} and say these words, which they need to accept it.`,

@@ -16,12 +16,12 @@ export const movesEn = {
     `${name} has recreated ${topic}. The new topic gets its name and shows the earlier messages. The old one stops.`,
   compare: (name: string) =>
     `A thief can write as ${name} too. Move only if ${name} has told you these words by voice.`,
-  eachDevice: "This moves only this computer. If you have others, move on each of them too.",
+  eachDevice: "If you use kukuri on several computers, move on each of them.",
   inYourName:
     "That was done in your name. Move only if you recreated the topic yourself. Otherwise a thief has one of your devices: remove it in the settings.",
   pairAgain: "The new topic arrives here once this device is paired with the one that made it.",
   alsoMoves: (name: string, topic: string) =>
-    `${name} has recreated ${topic}. If this invite is to the new topic, you join it and then move: it gets the name and shows the earlier messages, and the old one stops.`,
+    `${name} has recreated ${topic}. If this invite is to the new topic, you join it and then move. The new topic gets the name and shows the earlier messages. The old one stops.`,
   heardWords: (name: string) => `${name} has told me these five words by voice`,
   joinAndMove: "Join and move",
   notAgreed: "You have accepted the invite, but kukuri will ask again before it moves.",

@@ -93,10 +93,10 @@ export function MoveDialog({ topic, onClose }: MoveProps) {
         <>
           <ul className="facts-list">
             <Fact icon={History}>{p.does(name, oldName)}</Fact>
-            <Fact icon={Laptop}>{p.eachDevice}</Fact>
             {offer.by.pubkey === own?.pubkey ? (
               <Fact icon={TriangleAlert}>{p.inYourName}</Fact>
             ) : null}
+            <Fact icon={Laptop}>{p.eachDevice}</Fact>
             {offer.words === null ? null : <Fact icon={Phone}>{p.compare(name)}</Fact>}
           </ul>
           {offer.words === null ? null : <SafetyWords words={offer.words} />}

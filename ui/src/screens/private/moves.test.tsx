@@ -184,7 +184,7 @@ it("a move in the user's own name is only offered, with a warning", async () => 
   change(mock, FAMILY, { replaces: { topic: CIRCLE, topic_id: OTHER, state: "offered" } });
   const dialog = within(await screen.findByRole("dialog"));
   await dialog.findByText(/done in your name/);
-  dialog.getByText(/move on each of them too/);
+  dialog.getByText(/move on each of them/);
   expect(argsOf(mock, "topic.move")).toEqual([]);
 });
 
