@@ -92,7 +92,9 @@ pub async fn open(args: &ProfileArgs, need: Need, screen: &LogScreen) -> Result<
 fn warn_of_machine(args: &ProfileArgs, place: &Place, need: Need) {
     for check in checks::warnings(place) {
         let is_relevant = match need {
-            Need::Read | Need::Note => check.name != CheckName::Relay,
+            // Reading needs no keys.
+            Need::Read => !matches!(check.name, CheckName::Relay | CheckName::Keyring),
+            Need::Note => check.name != CheckName::Relay,
             Need::Node => check.result != CheckResult::Ok,
             Need::LastingNode | Need::Follower | Need::Service => true,
         };

@@ -9,10 +9,10 @@ use async_trait::async_trait;
 use kukuri_node::{Failure, home::in_home_folder};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes, read_hidden},
-    console::aside,
-    language::say,
+    console::{Console, aside},
+    language::{chosen, say},
 };
-use kukuri_wiring::{Ask, PassphraseSource, Person, Reason};
+use kukuri_wiring::{Ask, PassphraseSource, Person, Reason, secret_file};
 
 /// The terminal of this process, if it has one.
 #[derive(Debug)]
@@ -37,7 +37,7 @@ impl Person for Terminal {
     }
 
     fn passphrase(&self, vault: &Path, reason: Reason) -> PassphraseSource {
-        passphrase_from(None, vault, reason)
+        passphrase_at_prompt(vault, reason)
     }
 
     fn waits_for_keyring(&self) {
@@ -56,11 +56,23 @@ impl Person for Terminal {
     }
 }
 
-/// This file, or the terminal, if there is one.
-pub fn passphrase_from(file: Option<&Path>, vault: &Path, reason: Reason) -> PassphraseSource {
-    if let Some(file) = file {
-        return PassphraseSource::File(in_home_folder(file));
+/// This file, or the terminal, if there is one. Warns of a file that other users can read.
+pub fn passphrase_from(
+    console: Console,
+    file: Option<&Path>,
+    vault: &Path,
+    reason: Reason,
+) -> PassphraseSource {
+    let Some(file) = file.map(in_home_folder) else {
+        return passphrase_at_prompt(vault, reason);
+    };
+    if let Some(finding) = secret_file::find_exposure(&file) {
+        console.warn(&chosen(finding.words()));
     }
+    PassphraseSource::File(file)
+}
+
+fn passphrase_at_prompt(vault: &Path, reason: Reason) -> PassphraseSource {
     if !has_terminal() {
         return PassphraseSource::Nobody;
     }
@@ -126,7 +138,13 @@ mod tests {
 
     #[test]
     fn a_file_is_read_and_nobody_asked() {
-        let source = passphrase_from(Some(Path::new("x")), Path::new("v"), Reason::NewProfile);
+        let console = Console::of_process(false);
+        let source = passphrase_from(
+            console,
+            Some(Path::new("x")),
+            Path::new("v"),
+            Reason::NewProfile,
+        );
         assert!(matches!(source, PassphraseSource::File(file) if file == Path::new("x")));
     }
 

@@ -27,4 +27,5 @@ pub use memory_vault::MemoryVault;
 pub use os_vault::OsVault;
 pub use passphrase::{
     Ask, PROMPT_ATTEMPTS_MAX, Passphrase, PassphraseError, PassphraseSource, Prompt,
+    mode_if_others_can_write,
 };

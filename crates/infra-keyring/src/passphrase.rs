@@ -3,7 +3,7 @@
 //! Owns the sources (given, first line of a file, asked for on a terminal, nobody) and their
 //! rules, and the forms of one passphrase: editors put a byte-order mark before it, and some systems
 //! write accents as characters of their own. Must never show a passphrase, never take an empty one,
-//! and never read it from a file that others can read.
+//! and never read it from a file that others can write.
 
 use std::{
     fmt, fs,
@@ -24,9 +24,9 @@ pub const PROMPT_ATTEMPTS_MAX: u32 = 3;
 /// but the wrong file.
 const FILE_LINE_BYTES_MAX: u64 = 4_096;
 
-/// Bits of a Unix file mode that let anyone but the owner at the file.
+/// Bits of a Unix file mode that let anyone but the owner write to the file.
 #[cfg(unix)]
-const OTHERS_MODE_BITS: u32 = 0o077;
+const OTHERS_WRITE_BITS: u32 = 0o022;
 
 /// A passphrase with at least one byte. It is wiped on drop and never shown.
 #[derive(Clone)]
@@ -174,7 +174,7 @@ pub type Prompt = Box<dyn Fn(Ask) -> io::Result<String> + Send + Sync>;
 pub enum PassphraseSource {
     /// It is known already.
     Given(Passphrase),
-    /// The first line of a file that only its owner can read (`keyring.passphrase_file`).
+    /// The first line of a file that only its owner can write (`keyring.passphrase_file`).
     File(PathBuf),
     /// A person at a terminal.
     Prompt(Prompt),
@@ -199,9 +199,9 @@ pub enum PassphraseError {
     /// It has no bytes.
     #[error("the passphrase is empty")]
     Empty,
-    /// Others than the owner have access to the file.
+    /// Others than the owner can write to the file.
     #[error(
-        "others have access to the passphrase file {} (mode {mode:04o}); chmod 600 {} closes it",
+        "others can write to the passphrase file {} (mode {mode:04o}); chmod 600 {} closes it",
         .path.display(), .path.display()
     )]
     Exposed {
@@ -360,7 +360,10 @@ fn from_file(path: &Path) -> Result<Passphrase, PassphraseError> {
         source,
     };
     let file = fs::File::open(path).map_err(unreadable)?;
-    refuse_exposed(path, &file.metadata().map_err(unreadable)?)?;
+    if let Some(mode) = mode_if_others_can_write(&file).map_err(unreadable)? {
+        let path = path.to_owned();
+        return Err(PassphraseError::Exposed { path, mode });
+    }
 
     // Room for the longest line at once: a growing buffer would leave copies behind.
     let mut start = Zeroizing::new(Vec::with_capacity(2 * FILE_LINE_BYTES_MAX as usize));
@@ -380,24 +383,23 @@ fn from_file(path: &Path) -> Result<Passphrase, PassphraseError> {
     })
 }
 
-#[cfg(unix)]
-fn refuse_exposed(path: &Path, metadata: &fs::Metadata) -> Result<(), PassphraseError> {
-    use std::os::unix::fs::PermissionsExt as _;
-    let mode = metadata.permissions().mode() & 0o7777;
-    if mode & OTHERS_MODE_BITS == 0 {
-        Ok(())
-    } else {
-        Err(PassphraseError::Exposed {
-            path: path.to_owned(),
-            mode,
-        })
+/// Returns the mode of a file that holds a secret, if it lets others replace the secret.
+///
+/// A mode that only lets them read is no reason to refuse a file: systemd, Docker and Kubernetes mount secrets with the
+/// modes 0440, 0444 and 0644, which the user cannot change.
+///
+/// # Errors
+/// The system's error.
+pub fn mode_if_others_can_write(file: &fs::File) -> io::Result<Option<u32>> {
+    #[cfg(unix)]
+    {
+        use std::os::unix::fs::PermissionsExt as _;
+        let mode = file.metadata()?.permissions().mode() & 0o7777;
+        Ok((mode & OTHERS_WRITE_BITS != 0).then_some(mode))
     }
-}
-
-/// Elsewhere access is a matter of inherited lists that a program cannot judge.
-#[cfg(not(unix))]
-fn refuse_exposed(_path: &Path, _metadata: &fs::Metadata) -> Result<(), PassphraseError> {
-    Ok(())
+    // Elsewhere access is a matter of inherited lists that a program cannot judge.
+    #[cfg(not(unix))]
+    file.metadata().map(|_| None)
 }
 
 #[cfg(test)]

@@ -7,6 +7,7 @@
 
 pub mod config;
 pub mod control;
+pub mod exposure;
 pub mod failure;
 pub mod home;
 pub mod identity_file;

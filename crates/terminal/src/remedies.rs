@@ -159,6 +159,7 @@ fn user_file(remedy: &UserFileRemedy) -> Spelling {
             ),
         },
         NameNewFile
+        | CloseSecretFile
         | NameWritableFile
         | NameEmptyFolder
         | NameWritableFolder

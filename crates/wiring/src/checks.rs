@@ -17,7 +17,7 @@ use kukuri_domain::PeerAddress;
 use kukuri_infra_iroh::{dht::PUBLIC_BOOTSTRAP, probe::relay_targets};
 use kukuri_node::{Client, Failure, Settings, config::NetworkMode};
 
-use crate::{https, place::Place};
+use crate::{https, place::Place, secret_file};
 
 /// [`Doctor::run`] for this profile, whether it can be opened or not.
 ///
@@ -55,6 +55,10 @@ pub fn warnings(place: &Place) -> Vec<CheckView> {
     }
     if place.home.is_borrowed_by_root() {
         add(CheckName::Files, CheckResult::Warn, Finding::RootInProfile);
+    }
+    let passphrase_file = place.settings.keyring.passphrase_file.as_deref();
+    if let Some(finding) = passphrase_file.and_then(secret_file::find_exposure) {
+        add(CheckName::Keyring, CheckResult::Warn, finding);
     }
     if let Some((result, finding)) = https::find_bypass(&place.settings, https::read_variable) {
         add(CheckName::Relay, result, finding);

@@ -1,4 +1,4 @@
-//! Files that hold a ticket or an owner key.
+//! Files that hold a ticket, an owner key, a passphrase or a shared secret.
 //!
 //! Must never replace a file.
 
@@ -9,7 +9,11 @@ use std::{
 };
 
 use kukuri_application::{
-    catalogue::problems::{UserFileProblem, UserFileRemedy},
+    catalogue::{
+        Words,
+        findings::Finding,
+        problems::{UserFileProblem, UserFileRemedy},
+    },
     client::OwnerKeyFile,
 };
 use kukuri_domain::{
@@ -20,7 +24,8 @@ use kukuri_domain::{
         SecretKind, TICKET_PREFIX,
     },
 };
-use kukuri_node::{Failure, Home};
+use kukuri_infra_keyring::mode_if_others_can_write;
+use kukuri_node::{Failure, Home, exposure::is_readable_by_others};
 use zeroize::Zeroizing;
 
 use crate::user_file;
@@ -112,6 +117,37 @@ pub fn read_text(from: impl Read) -> io::Result<Zeroizing<String>> {
     Ok(text)
 }
 
+/// Reads the file of a shared secret, by the rules of a passphrase file: `warn` is called if other users can read it.
+///
+/// The text is whole, with its white space. It is decoded and limited as by [`read_text`].
+///
+/// # Errors
+/// When the file cannot be read, or other users can write to it.
+pub fn read_secret(path: &Path, warn: impl FnOnce(Words)) -> Result<Zeroizing<String>, Failure> {
+    let not_read = |error: io::Error| user_file::not_read(path, &error);
+    // Closing a second handle of the database would release this process's locks on it.
+    if user_file::is_open_database(path) {
+        return Err(not_read(io::ErrorKind::InvalidData.into()));
+    }
+    let file = File::open(path).map_err(not_read)?;
+    if let Some(mode) = mode_if_others_can_write(&file).map_err(not_read)? {
+        let file = path.display().to_string();
+        let mode = format!("{mode:04o}");
+        return Err(UserFileProblem::SecretFileWritable { file, mode }.into());
+    }
+    let text = read_text(file).map_err(not_read)?;
+    if let Some(finding) = find_exposure(path) {
+        warn(finding.words());
+    }
+    Ok(text)
+}
+
+/// The warning for a file with a passphrase or a shared secret, if other users can read it.
+pub fn find_exposure(path: &Path) -> Option<Finding> {
+    let file = path.display().to_string();
+    is_readable_by_others(path).then_some(Finding::SecretFileReadable { file })
+}
+
 /// Reads an owner key from a file, or from standard input for `-`, and returns it without the text
 /// around it.
 ///
@@ -171,6 +207,24 @@ mod tests {
     use kukuri_application::testing::owner_key_file::check_owner_key_file;
 
     use super::*;
+
+    #[cfg(unix)]
+    #[test]
+    fn a_secret_that_others_can_read_is_warned_of_and_one_that_they_can_write_is_refused() {
+        use std::{fs, os::unix::fs::PermissionsExt as _};
+        let file = tempfile::NamedTempFile::new_in("/tmp").expect("a temporary file");
+        fs::write(&file, "secret\n").expect("written");
+        for (mode, expected) in [(0o600, Some(false)), (0o444, Some(true)), (0o666, None)] {
+            fs::set_permissions(&file, fs::Permissions::from_mode(mode)).expect("it is ours");
+            let mut is_warned = false;
+            let read = read_secret(file.path(), |_| is_warned = true);
+            let outcome = read.ok().map(|text| {
+                assert_eq!(*text, "secret\n");
+                is_warned
+            });
+            assert_eq!(outcome, expected, "{mode:o}");
+        }
+    }
 
     #[test]
     fn a_key_file_keeps_the_contract() {

@@ -133,6 +133,39 @@ fn slow_a_marked_passphrase_file_opens_what_the_plain_one_sealed() {
     wrong.check(6, &["passphrase"]);
 }
 
+#[cfg(target_os = "linux")]
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_mounted_passphrase_file_is_taken_with_a_warning_if_others_can_read_it() {
+    use std::{fs, os::unix::fs::PermissionsExt as _, path::Path};
+    let set_mode = |path: &Path, mode| {
+        fs::set_permissions(path, fs::Permissions::from_mode(mode)).expect("it is ours");
+    };
+    let home = Home::new();
+    let folder = tempfile::tempdir_in("/tmp").expect("a temporary folder");
+    let file = folder.path().join("passphrase");
+    fs::copy(home.passphrase(), &file).expect("copied");
+    let join = || {
+        let mut command = home.kukuri(&["join", "lobby"]);
+        run(command.env("KUKURI_KEYRING__PASSPHRASE_FILE", &file), "")
+    };
+    let warning = "other users of this machine can read";
+
+    set_mode(&file, 0o444);
+    set_mode(folder.path(), 0o700);
+    let closed = join();
+    closed.check(0, &[]);
+    assert!(!closed.err.contains(warning), "{closed:#?}");
+
+    set_mode(folder.path(), 0o755);
+    join().check(0, &[warning]);
+    let mut backup = home.kukuri(&["backup", "--passphrase-file"]);
+    run(backup.arg(&file).arg(home.beside("backup")), "").check(0, &[warning]);
+
+    set_mode(&file, 0o666);
+    join().check(6, &["others can write", "chmod 600"]);
+}
+
 #[test]
 #[ignore = "starts the program: cargo xtask test slow"]
 fn slow_names_that_look_the_same_are_one_topic_and_one_may_begin_like_an_id() {

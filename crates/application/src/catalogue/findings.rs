@@ -122,6 +122,11 @@ pub enum Finding {
     },
     /// Root uses another user's profile.
     RootInProfile,
+    /// Other users of this machine can read a file that holds a passphrase or a shared secret.
+    SecretFileReadable {
+        /// Its path.
+        file: String,
+    },
 
     /// There is enough disk space for files.
     FilesFit {

@@ -86,7 +86,12 @@ pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Fail
     let is_stream = user_file::is_stream(&file);
     let is_output = user_file::is_standard_output(&file);
     let may_replace = options.yes || may_replace(&file).await?;
-    let source = passphrase_from(options.passphrase_file.as_deref(), &file, Reason::Backup);
+    let source = passphrase_from(
+        console,
+        options.passphrase_file.as_deref(),
+        &file,
+        Reason::Backup,
+    );
     let archive = Box::new(BackupOutput::new(&place.home, file, may_replace, source));
     let profile = Arc::new(place);
     let clock = Arc::new(SystemClock::start());
@@ -178,7 +183,12 @@ pub async fn restore(args: &ProfileArgs, options: &RestoreArgs) -> Result<(), Fa
         BackupInput::open(&file)?
     };
     let lock = hold(args, &place).await?;
-    let source = passphrase_from(options.passphrase_file.as_deref(), &file, Reason::Backup);
+    let source = passphrase_from(
+        console,
+        options.passphrase_file.as_deref(),
+        &file,
+        Reason::Backup,
+    );
     let archive = input.with_passphrase(source);
     let profile = Arc::new(place);
     let clock = Arc::new(SystemClock::start());

@@ -79,11 +79,10 @@ fn a_first_line_is_at_most_a_page_long() {
 
 #[cfg(unix)]
 #[rstest]
-#[case(0o644)]
-#[case(0o640)]
-#[case(0o604)]
+#[case(0o666)]
+#[case(0o602)]
 #[case(0o620)]
-fn a_file_that_others_can_open_is_refused_with_the_remedy(#[case] mode: u32) {
+fn a_file_that_others_can_write_is_refused_with_the_remedy(#[case] mode: u32) {
     let (_folder, path) = file_with(b"swordfish");
     set_mode(&path, mode);
     let text = cause(
@@ -96,8 +95,10 @@ fn a_file_that_others_can_open_is_refused_with_the_remedy(#[case] mode: u32) {
         "{text}"
     );
     assert!(text.contains(&format!("{mode:04o}")), "{text}");
-    set_mode(&path, 0o400);
-    assert!(PassphraseSource::File(path).for_opening(1).is_ok());
+    for accepted in [0o400, 0o440, 0o444, 0o644] {
+        set_mode(&path, accepted);
+        assert!(PassphraseSource::File(path.clone()).for_opening(1).is_ok());
+    }
 }
 
 #[test]

@@ -36,6 +36,7 @@ fn every<T: DeserializeOwned + Debug>() -> Vec<T> {
     });
     fields["host"] = json!("one.example");
     fields["error"] = json!({ "kind": "silent" });
+    fields["file"] = json!("/run/secrets/lab");
     fields["file_system"] = json!("nfs");
     fields["variable"] = json!("ALL_PROXY");
     for flag in ["is_usable", "by_dht", "by_relays", "by_mailboxes"] {

@@ -87,6 +87,10 @@ impl Finding {
                 "the profile is on a file system without common locks ({file_system}). Using it from two sides loses messages and damages the database; move it to a local disk",
                 "プロファイルが、ロックを共有しないファイルシステム（{file_system}）にあります。二か所から使うとメッセージが失われ、データベースが壊れます。ローカルのディスクに移してください"
             ),
+            Finding::SecretFileReadable { file } => words!(
+                "other users of this machine can read the secret in {file}. Give the file the mode 0400, or put it into a folder that only you can open",
+                "このコンピューターのほかのユーザーも {file} の秘密を読めます。ファイルのモードを 0400 にするか、自分だけが開けるフォルダーに置いてください"
+            ),
             Finding::RootInProfile => words!(
                 "the profile belongs to another user, who cannot open the files that root makes in it; use sudo -u USER",
                 "このプロファイルはほかのユーザーのもので、root が作ったファイルをそのユーザーは開けません。sudo -u USER を使ってください"

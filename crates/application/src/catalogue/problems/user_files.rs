@@ -14,6 +14,10 @@ problems! {
         FileUnreadable { file: String, cause: String } => NotFound,
             "failed to read {file}: {cause}",
             "{file} を読み込めません: {cause}";
+        SecretFileWritable { file: String, mode: String } => Usage,
+            "other users can write to {file} (mode {mode}), so kukuri does not trust the secret in it",
+            "ほかのユーザーも {file} に書き込めるため（モード {mode}）、中の秘密は使いません",
+            remedy = UserFileRemedy::CloseSecretFile;
         FileNotWritten { file: String, cause: String } => ReadOnly,
             "failed to write {file}: {cause}",
             "{file} に書き込めません: {cause}",
@@ -58,6 +62,9 @@ remedies! {
     /// A remedy that concerns a file that a user named.
     UserFileRemedy {
         NameNewFile => "name a new file", "新しいファイルを指定してください";
+        CloseSecretFile =>
+            "check that it still holds your secret, and give it the mode 0600",
+            "中の秘密が書き換えられていないことを確かめてから、モードを 0600 にしてください";
         NameWritableFile =>
             "name a file in a folder that you can write to",
             "書き込めるフォルダーのファイルを指定してください";

@@ -27,7 +27,7 @@ pub(super) async fn switch_on(
         let file = folder.display().to_string();
         return Err(UserFileProblem::FileNameNotText { file }.into());
     };
-    let source = passphrase_from(passphrase_file, folder, Reason::Backup);
+    let source = passphrase_from(console, passphrase_file, folder, Reason::Backup);
     let passphrase = move || match source.for_creating() {
         Ok(passphrase) => Ok(passphrase.into_bytes()),
         Err(error) => Err(of_passphrase(

@@ -35,6 +35,7 @@ pub(super) async fn run(
         return print(console, "nsec", &text);
     }
     let source = person::passphrase_from(
+        console,
         options.passphrase_file.as_deref(),
         &place.home.vault(),
         Reason::Export,

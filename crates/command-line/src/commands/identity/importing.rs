@@ -35,7 +35,7 @@ pub(super) async fn run(
     options: &ImportArgs,
     console: Console,
 ) -> Result<(), Failure> {
-    let secret = read_key(options).await?;
+    let secret = read_key(options, console).await?;
     let author = author_key::author_of(&secret)?;
 
     let place = place_of(args)?;
@@ -133,7 +133,7 @@ fn not_confirmed() -> Failure {
 }
 
 /// The key in the clear.
-async fn read_key(options: &ImportArgs) -> Result<SecretBytes, Failure> {
+async fn read_key(options: &ImportArgs, console: Console) -> Result<SecretBytes, Failure> {
     let text = match options.from.as_deref() {
         Some("-") => blocking(read_input).await??,
         // What it is is not repeated: it may be a key.
@@ -181,7 +181,8 @@ async fn read_key(options: &ImportArgs) -> Result<SecretBytes, Failure> {
         WrittenKey::Sealed(sealed) => {
             // Standard input is used up by the key itself.
             let file = options.passphrase_file.as_deref();
-            let source = person::passphrase_from(file, std::path::Path::new(""), Reason::Export);
+            let source =
+                person::passphrase_from(console, file, std::path::Path::new(""), Reason::Export);
             blocking(move || open_sealed(&sealed, &source)).await?
         }
     }
