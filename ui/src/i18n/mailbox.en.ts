@@ -93,7 +93,7 @@ export const mailboxEn = {
   gap: (from: string, to: string) =>
     `Messages from ${from} to ${to} may be missing. They come when you are online together with a member.`,
   leftOut: (n: number) =>
-    `Not everybody has confirmed ${grouped(n)} of your messages that ${n === 1 ? "is" : "are"} too old for the mailbox, or found no room. Be online together to deliver them.`,
+    `Not everybody has confirmed ${grouped(n)} of your messages that ${n === 1 ? "is" : "are"} too large or too old for the mailbox, or found no room. Be online together to deliver them.`,
   dismiss: "Dismiss",
   runsTwice:
     "A copy of this account runs on another computer, and the two overwrite each other’s messages in the mailbox. Quit one. To use both, pair them as two devices.",

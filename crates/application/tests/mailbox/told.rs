@@ -312,3 +312,29 @@ async fn posts_that_a_timer_ends_unconfirmed_are_counted_once_after_the_receipts
     world.sit(&mut mika, dismiss).await;
     assert_eq!(world.sit(&mut mika, count).await, 0);
 }
+
+#[tokio::test(start_paused = true)]
+async fn the_writer_is_told_of_a_post_and_a_value_that_fit_no_parcel() {
+    let world = World::default();
+    let [mut mika, mut oma] = world.family_using(&[ONE]).await;
+    let write = async |mika: &Person| {
+        let client = mika.client();
+        mika.say("small").await;
+        mika.say(&"x".repeat(31_000)).await;
+        let value = EntryValue::new(vec![b'x'; 60_000]).expect("a value");
+        let write = EntryWrite::new("large".parse().expect("a key"), Some(value));
+        let written = client.write_entries(home(), vec![write]).await;
+        written.expect("written");
+        let topic = client.topic(home()).await.expect("joined");
+        let mailbox = kukuri_application::client::mailbox::recount(client, &topic).await;
+        let unconfirmed = client.unconfirmed_messages(home()).await.expect("listed");
+        client
+            .flush_mailbox(home(), 600_000)
+            .await
+            .expect("flushed");
+        (mailbox.expect("in use").left_out, unconfirmed.len())
+    };
+    assert_eq!(world.sit(&mut mika, write).await, (2, 2));
+    let texts = world.sit(&mut oma, async |oma| oma.texts().await).await;
+    assert_eq!(texts, ["small"]);
+}

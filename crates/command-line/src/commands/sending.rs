@@ -250,6 +250,16 @@ impl<'a> Sending<'a> {
         (id.get(), read_delivery(*state).await)
     }
 
+    /// Reads the mailbox anew after a write that it may leave out, so that the warning comes from the command that
+    /// wrote. A command with a node of its own waits for the mailbox anyway.
+    async fn recount_mailbox(&mut self) {
+        if self.access.own_node().is_none()
+            && let Some(mailbox) = mailbox::recount(self.client, &self.view).await
+        {
+            self.view.mailbox = Some(Box::new(mailbox));
+        }
+    }
+
     fn has_mailbox(&self) -> bool {
         mailbox::in_use(&self.view).is_some()
     }
@@ -315,6 +325,10 @@ impl<'a> Sending<'a> {
         let began = Instant::now();
         let sent = Sent::Entry(entry.key.clone(), entry.revision);
         let has_file = entry.file.is_some();
+        let value = entry.value.as_ref().or(entry.value_base64.as_ref());
+        if mailbox::may_be_too_large(value.map_or(0, String::len)) {
+            self.recount_mailbox().await;
+        }
         let (id, _) = self
             .deliver_with_files(console, sent, &mut entry.state, has_file)
             .await;
@@ -401,6 +415,9 @@ impl<'a> Sending<'a> {
         let id = post.event.id();
         let began = Instant::now();
         let has_files = !post.files.is_empty();
+        if mailbox::may_be_too_large(post.event.content().len()) {
+            self.recount_mailbox().await;
+        }
         let (_, mut delivery) = self
             .deliver_with_files(console, Sent::Post(id), &mut post.state, has_files)
             .await;
@@ -427,6 +444,10 @@ impl<'a> Sending<'a> {
         let topic = topic.into();
         let mut sending = Self::begin(access, &topic, wait).await?;
         let client = access.client();
+        // The entry is the last of many, of which any may be too large.
+        if matches!(sent, Sent::Entry(..)) {
+            sending.recount_mailbox().await;
+        }
         // What is not shown any more, or was written over, needs nobody.
         let id = match sent {
             Sent::Post(id) => {

@@ -323,7 +323,10 @@ pub struct OwnEvents {
 }
 
 impl OwnEvents {
-    /// Takes events until [`bytes_max`](Self::bytes_max) is reached, and skips those that fit no parcel.
+    /// Takes events until [`bytes_max`](Self::bytes_max) is reached.
+    ///
+    /// Events that fit no parcel are taken too, so that their writer can be told. They have the same room once more,
+    /// because a few of them would otherwise keep all older events out of the mailbox.
     ///
     /// # Errors
     /// The first among `events`.
@@ -332,11 +335,19 @@ impl OwnEvents {
         events: impl Iterator<Item = Result<SignedEvent, E>>,
     ) -> Result<Vec<SignedEvent>, E> {
         let mut room = self.bytes_max;
+        let mut room_for_large = self.bytes_max;
         let mut taken = Vec::new();
         for event in events {
             let event = event?;
             let bytes = packed_len(&event);
-            if bytes > PARCEL_EVENTS_BYTES_MAX || event.is_statement() {
+            if event.is_statement() {
+                continue;
+            }
+            if bytes > PARCEL_EVENTS_BYTES_MAX {
+                if let Some(rest) = room_for_large.checked_sub(bytes) {
+                    room_for_large = rest;
+                    taken.push(event);
+                }
                 continue;
             }
             let Some(rest) = room.checked_sub(bytes) else {

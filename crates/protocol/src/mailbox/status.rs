@@ -53,7 +53,7 @@ pub struct Evidence {
     pub readers: BTreeMap<RelayUrl, BTreeSet<AuthorId>>,
     /// How many own messages that a member has not confirmed belong into the mailbox, and are not known to be there.
     pub unsent: usize,
-    /// The times of those that no longer belong there, for their age or for lack of room.
+    /// The times of those that do not belong there, for their age, their size or lack of room.
     pub left_out: Vec<UnixMs>,
     /// Whether another process writes as this device.
     pub runs_twice: bool,

@@ -8,8 +8,8 @@ use std::{
 use kukuri_domain::{
     EventId, SignedEvent, UnixMs,
     limits::{
-        EVENT_FUTURE_MS_MAX, MAILBOX_BYTES_MAX, MAILBOX_DEVICES_MAX, PARCEL_LIFE_MS,
-        PARCEL_LIFE_MS_LEAST, PARCEL_TAKINGS_MAX, UNCONFIRMED_LIFE_MS,
+        EVENT_FUTURE_MS_MAX, MAILBOX_BYTES_MAX, MAILBOX_DEVICES_MAX, PARCEL_EVENTS_BYTES_MAX,
+        PARCEL_LIFE_MS, PARCEL_LIFE_MS_LEAST, PARCEL_TAKINGS_MAX, UNCONFIRMED_LIFE_MS,
     },
     mailbox::{SMALL_COPY_KIND, fingerprint, packed_len},
 };
@@ -101,7 +101,10 @@ impl Wanted {
         if has_lost_device || !Safeguard::DepositSecret.is_on() {
             members.secret = None;
         }
-        let ranked = events.into_iter().filter_map(|event| {
+        let fitting = events
+            .into_iter()
+            .filter(|event| packed_len(event) <= PARCEL_EVENTS_BYTES_MAX);
+        let ranked = fitting.filter_map(|event| {
             Some((
                 Rank::of(&event, confirmed.contains(&event.id()), now)?,
                 event,

@@ -329,8 +329,8 @@ pub fn warnings(topic: &str, mailbox: &MailboxView) -> Vec<String> {
 pub fn warnings_for_writer(topic: &str, mailbox: &MailboxView) -> Vec<String> {
     let left_out = (mailbox.left_out > 0).then(|| {
         say!(
-            "too old for the mailbox or without room there, and not confirmed by everybody: {n} of your messages and values. They go when you are online together. To hide this: kukuri topic mailbox {topic} --dismiss",
-            "全員の受信を確認できていないメッセージと値のうち {n} 件は、古くなったか入りきらないため、メールボックスにありません。同時にオンラインになると届きます。この表示を消すには: kukuri topic mailbox {topic} --dismiss",
+            "not in the mailbox, and not confirmed by everybody: {n} of your messages and values. They are larger than 30 kB, are too old, or found no room. They go when you are online together. To hide this: kukuri topic mailbox {topic} --dismiss",
+            "全員の受信を確認できていないメッセージと値のうち {n} 件は、30 kB を超えるか、古くなったか、入りきらないため、メールボックスにありません。同時にオンラインになると届きます。この表示を消すには: kukuri topic mailbox {topic} --dismiss",
             n = mailbox.left_out,
             topic = topic
         )
@@ -443,7 +443,8 @@ pub fn synced(mailbox: &MailboxView) -> Vec<String> {
         .iter()
         .all(|relay| relay.state == MailboxRelayState::Ready)
         && mailbox.pause.is_none()
-        && mailbox.gap.is_none();
+        && mailbox.gap.is_none()
+        && mailbox.left_out == 0;
     let urls = Vec::from_iter(read.iter().map(|relay| relay.url.clone()));
     let read = (!urls.is_empty()).then(|| hosts(&urls));
     let reached = read.map(|servers| {

@@ -15,7 +15,7 @@
 
 use std::{pin::pin, time::Duration};
 
-use kukuri_domain::{AuthorId, EventId, TopicRef};
+use kukuri_domain::{AuthorId, EventId, TopicRef, limits::PARCEL_EVENTS_BYTES_MAX};
 use tokio::time::{Instant, timeout};
 
 use crate::{
@@ -32,6 +32,9 @@ const USUAL_WAIT: Duration = Duration::from_secs(10);
 
 /// How long one wait goes on after the other has succeeded.
 const GRACE: Duration = Duration::from_secs(1);
+
+/// How long a command waits for a running node to count what the mailbox leaves out. That needs no relay.
+const RECOUNT_WITHIN: Duration = Duration::from_secs(2);
 
 /// The reasons for which a command must go on waiting for a member, even if the mailbox has the event.
 #[derive(Debug, Clone, Copy, Default)]
@@ -134,6 +137,17 @@ pub async fn flush(
 ) -> Option<MailboxView> {
     let within_ms = u64::try_from(within.as_millis()).unwrap_or(u64::MAX);
     client.flush_mailbox(topic.into(), within_ms).await.ok()
+}
+
+/// Whether a text or a value of this size may be too large for the mailbox. Its event is larger, by base64 and by tags.
+pub fn may_be_too_large(bytes: usize) -> bool {
+    bytes > PARCEL_EVENTS_BYTES_MAX / 2
+}
+
+/// The mailbox that this device uses in a topic, once the node has counted the latest writes that it leaves out.
+pub async fn recount(client: &Client, topic: &TopicView) -> Option<MailboxView> {
+    in_use(topic)?;
+    flush(client, &topic.named(), RECOUNT_WITHIN).await
 }
 
 /// Flushes the mailboxes of these topics, and returns whether every topic's membership log is now in its mailbox.

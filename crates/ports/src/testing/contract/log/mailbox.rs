@@ -38,7 +38,7 @@ pub(super) async fn check(store: &impl EventLog) {
     let deletion = put(deletion, Origin::Local).await;
     put(write(6), Origin::Local).await;
     let winner = put(write(7), Origin::Local).await;
-    put(post(&"x".repeat(PARCEL_EVENTS_BYTES_MAX), 8), Origin::Local).await;
+    let large = put(post(&"x".repeat(PARCEL_EVENTS_BYTES_MAX), 8), Origin::Local).await;
     let copy = Draft {
         kind: SMALL_COPY_KIND,
         ..post("", 9)
@@ -56,10 +56,12 @@ pub(super) async fn check(store: &impl EventLog) {
         let events = store.own_events(TOPIC, query).await.expect("own_events");
         events.iter().map(SignedEvent::id).collect()
     };
-    let expected = [&winner, &deletion, &restored, &first].map(SignedEvent::id);
+    let expected = [&large, &winner, &deletion, &restored, &first].map(SignedEvent::id);
     assert_eq!(own(false, usize::MAX).await, expected);
     let two = packed_len(&winner) + packed_len(&deletion);
-    assert_eq!(own(false, two).await, expected[..2]);
+    assert_eq!(own(false, two).await, expected[1..3]);
+    // An event that fits no parcel takes no room from the others.
+    assert_eq!(own(false, packed_len(&large)).await, expected);
     assert_eq!(own(true, usize::MAX).await, [copy.id()]);
 
     let newest = async |limit| store.newest_received(TOPIC, limit).await.expect("ids");
