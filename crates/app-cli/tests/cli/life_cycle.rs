@@ -281,6 +281,9 @@ fn slow_a_ticket_without_an_end_says_who_can_answer_it() {
     let (mika, _mika) = owner();
     let limit = "Only the devices that the invite names";
     let invite = ["topic", "invite", "family", "--expires", "never"];
-    says(&mika, &invite).check(0, &[limit, "one of your devices must run"]);
+    says(&mika, &invite).check(
+        0,
+        &[limit, "--expires 3650d", "one of your devices must run"],
+    );
     assert_eq!(json_of(&mika, &invite)["has_meeting_place"], false);
 }

@@ -350,8 +350,8 @@ pub struct InviteArgs {
     #[arg(long)]
     pub once: bool,
     #[arg(help = pick(
-        "The invite ends after this time: 90s, 15m, 12h or 30d; 'never' for no end",
-        "招待の有効期間。90s、15m、12h、30d など。never で期限なし",
+        "The invite ends after this time: 90s, 15m, 12h or 30d; 'never' for no end, but then fewer members can let people in",
+        "招待の有効期間。90s、15m、12h、30d など。never で期限なし（参加を受け付けられるメンバーは限られる）",
     ))]
     #[arg(long, value_name = "TIME", default_value = "7d", value_parser = end_ms)]
     pub expires: End,
@@ -631,6 +631,14 @@ const INVITE_EXAMPLES: AfterHelp = AfterHelp(&[
         "招待を見た人は誰でも参加できます。招待する相手だけに送ってください。照合ワードを互いに読み上げて、\n\
          両方で同じなら、招待はすり替えられていません。参加するときは、メンバーが一人オンラインでいる必要が\n\
          あります。",
+    ),
+    Text(
+        "If the invite expires, any member who has heard of it can let the newcomer in. With '--expires never',\n\
+         only this device and the members who are connected now can. For an invite that must last, give a\n\
+         distant end instead, such as '--expires 3650d'.",
+        "期限のある招待なら、その招待を知っているどのメンバーでも参加を受け付けられます。--expires never では、\n\
+         このデバイスと、いま接続中のメンバーだけです。長く使う招待には、--expires 3650d のように遠い期限を\n\
+         付けてください。",
     ),
     Examples(&[
         "kukuri topic create family",

@@ -73,8 +73,10 @@ pub fn ticket_intro(ticket: &TicketView, now: UnixMs) -> String {
     if !ticket.has_meeting_place {
         intro.push('\n');
         intro.push_str(&say!(
-            "Only the devices that the invite names can let them in: this one, and members who are connected now.",
-            "参加を受け付けられるのは、招待に書かれたデバイス（このデバイスと、いま接続中のメンバー）だけです。"
+            "Only the devices that the invite names can let them in: this one, and members who are connected now.\n\
+             To let any member do that, give the invite an end, such as --expires 3650d.",
+            "参加を受け付けられるのは、招待に書かれたデバイス（このデバイスと、いま接続中のメンバー）だけです。\n\
+             どのメンバーでも受け付けられるようにするには、--expires 3650d のように期限を付けてください。"
         ));
     }
     intro

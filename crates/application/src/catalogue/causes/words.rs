@@ -432,8 +432,8 @@ impl Cause {
                 "kukuri を動かしておいてください。変わらなければ、相手は退出したか招待を知らないので、新しい招待を頼んでください"
             ),
             Cause::NoMemberOnline => words!(
-                "ask a member to start kukuri; yours keeps trying while it runs",
-                "メンバーに kukuri の起動を頼んでください。こちらは動いている間、接続を試み続けます"
+                "ask a member to start kukuri; yours keeps trying while it runs. If your invite never expires, that must be the person who made it, or a member who was connected then; otherwise ask for an invite that expires",
+                "メンバーに kukuri の起動を頼んでください。こちらは動いている間、接続を試み続けます。期限のない招待では、作った人か、そのとき接続していたメンバーの起動が必要です。それが無理なら、期限のある招待を頼んでください"
             ),
             Cause::OtherVersion => words!(
                 "use the newest version of kukuri on both sides",
