@@ -291,3 +291,26 @@ fn slow_a_revision_is_printed_and_names_its_value() {
         scene.error(&[&get[..], &["3"]].concat(), 2);
     }
 }
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_large_value_of_etcd_becomes_a_file_and_a_lease_is_warned_of() {
+    // The keys are `a` and `b`, and "eHh4" is the base64 of "xxx".
+    let export = json!({
+        "header": { "cluster_id": 1 },
+        "kvs": [
+            { "key": "YQ==", "mod_revision": 2, "value": "eHh4".repeat(45_000) },
+            { "key": "Yg==", "mod_revision": 3, "value": "eHh4", "lease": 7 },
+        ],
+        "more": true,
+    });
+    for scene in joined() {
+        let first = import_of(&scene, &export.to_string());
+        assert_eq!(counts(&first), (json!(2), json!(0), json!(0)));
+        first.check(0, &["without --limit", "a lease in etcd: 1, such as 'b'"]);
+        let value = scene.run(&["kv", "get", "lobby", "a"]).out;
+        assert!(value == "x".repeat(135_000), "{} bytes", value.len());
+        let second = import_of(&scene, &export.to_string());
+        assert_eq!(counts(&second), (json!(0), json!(2), json!(0)));
+    }
+}

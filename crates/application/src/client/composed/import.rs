@@ -39,11 +39,13 @@ pub struct Import {
     pub last: Option<EntryView>,
     /// The files that were written.
     pub files: Vec<FileId>,
+    /// What the input loses on its way into the topic, such as the leases of etcd. Show these to the user.
+    pub warnings: Vec<Words>,
 }
 
 impl Client {
-    /// Writes every value that differs from the topic's. To import files or to show progress, call the methods of
-    /// [`Import`] one by one instead.
+    /// Writes every value that differs from the topic's. To import files or large values, or to show progress,
+    /// call the methods of [`Import`] one by one instead.
     ///
     /// # Errors
     /// Those of the methods of [`Import`]. The counts in `import` then say how far it got.
@@ -69,10 +71,7 @@ impl Import {
     /// # Errors
     /// [`Code::Usage`], with the wrong lines in `language` as its details.
     pub fn parse(bytes: &[u8], name: &Words, language: Language) -> Result<Self, Failure> {
-        Ok(Self {
-            lines: lines::read(bytes, name, language)?,
-            ..Self::default()
-        })
+        lines::read(bytes, name, language)
     }
 
     /// The keys that are still to be written.
@@ -107,6 +106,24 @@ impl Import {
         client.visit_entries(topic, &prefix, compare).await
     }
 
+    /// Hands `store` each value that is too large for an entry, with the name for its file. `store` writes the bytes
+    /// into a file that lasts until the import ends, and returns its absolute path. Call this before
+    /// [`locate_files`](Self::locate_files).
+    ///
+    /// # Errors
+    /// That of `store`.
+    pub fn store_large_values(
+        &mut self,
+        mut store: impl FnMut(&str, &[u8]) -> Result<String, Failure>,
+    ) -> Result<(), Failure> {
+        for line in self.lines.values_mut() {
+            if let (Some(file), Some(bytes)) = (&line.file, &line.large_value) {
+                line.path = Some(store(&file.name, bytes)?);
+            }
+        }
+        Ok(())
+    }
+
     /// Asks `locate` for the path of each file that a line names, by its key, id and name. Such a line holds only the
     /// file's URL, which is useless without the file.
     ///
@@ -117,7 +134,9 @@ impl Import {
         locate: impl Fn(&EntryKey, FileId, &str) -> Result<Option<String>, Failure>,
     ) -> Result<(), Failure> {
         for (key, line) in &mut self.lines {
-            if let Some(file) = &line.file {
+            if line.large_value.is_some() {
+                line.path.as_ref().ok_or_else(|| not_stored(key))?;
+            } else if let Some(file) = &line.file {
                 line.path = Some(locate(key, file.id, &file.name)?.ok_or_else(|| only_named(key))?);
             }
         }
@@ -206,6 +225,16 @@ fn only_named(key: &EntryKey) -> Failure {
     let message = words!(
         "'{key}' holds a file, and its line only names it",
         "'{key}' の値はファイルですが、この行にはその名前しかありません"
+    );
+    Failure::new(Code::Usage, message)
+}
+
+/// The error for a large value that the caller has not put into a file.
+fn not_stored(key: &EntryKey) -> Failure {
+    let key = key.as_str().escape_debug();
+    let message = words!(
+        "the value of '{key}' is too large for an entry, and must first be stored in a file",
+        "'{key}' の値は大きすぎるため、先にファイルに保存する必要があります"
     );
     Failure::new(Code::Usage, message)
 }

@@ -22,7 +22,12 @@ use kukuri_terminal::{
 use kukuri_wiring::{Access, Need};
 use serde_json::json;
 
-use super::{KvTopic, alike::Looks, exporting, value::not_read};
+use super::{
+    KvTopic,
+    alike::Looks,
+    exporting,
+    value::{not_read, spool_bytes},
+};
 use crate::{
     args::ProfileArgs,
     commands::{
@@ -58,6 +63,11 @@ pub(super) async fn import(
         }
     };
     with_guard(args, Need::Node, async |access, console, guard| {
+        for warning in &import.warnings {
+            console.warn(&language::chosen(warning.clone()));
+        }
+        // The temporary files of large values go when this is dropped.
+        let mut spooled = Vec::new();
         let begun = async {
             // Members are looked for while it is written.
             Sending::begin(access, &topic, Duration::ZERO).await?;
@@ -68,6 +78,12 @@ pub(super) async fn import(
                 .skip_unchanged(kv.client, &topic, |key| looks.add(key))
                 .await?;
             kv.remark_alike(&looks);
+            import.store_large_values(|name, bytes| {
+                let value = spool_bytes(args, name, bytes)?;
+                let path = value.path.clone();
+                spooled.push(value);
+                Ok(path)
+            })?;
             locate_files(&mut import, folder)?;
             Ok::<_, Failure>(kv)
         };

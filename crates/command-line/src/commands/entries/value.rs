@@ -6,7 +6,7 @@
 use std::{
     fs::File,
     io::{self, IsTerminal as _, Read},
-    path::Path,
+    path::{Path, PathBuf},
 };
 
 use kukuri_application::catalogue::Words;
@@ -167,27 +167,59 @@ async fn read(
     spooled.map(Source::File)
 }
 
-/// Copies a stream into the profile's folder. The system's temporary folder may lie in memory, and a node that
-/// runs as a service may not see it.
+/// A temporary file in the profile's folder. The system's temporary folder may lie in memory, and a node that runs as
+/// a service may not see it.
+struct Spool {
+    folder: TempDir,
+    path: PathBuf,
+}
+
+impl Spool {
+    fn create(args: &ProfileArgs, name: &str) -> Result<(Self, File), Failure> {
+        let home = home_of(args)?;
+        home.create()?;
+        let unwritten = |error| user_file::not_written(home.folder(), &error);
+        let folder = TempDir::with_prefix_in(".value-", home.folder()).map_err(unwritten)?;
+        let path = folder.path().join(safe_name(name));
+        let file = File::create_new(&path).map_err(unwritten)?;
+        Ok((Self { folder, path }, file))
+    }
+
+    fn not_written(&self, error: &io::Error) -> Failure {
+        user_file::not_written(self.folder.path(), error)
+    }
+
+    fn finish(self, bytes: u64) -> Result<LargeValue, Failure> {
+        Ok(LargeValue {
+            path: files::path_for_node(&self.path)?,
+            bytes,
+            _spool: Some(self.folder),
+        })
+    }
+}
+
+/// Puts a large value into a temporary file of this name.
+pub fn spool_bytes(args: &ProfileArgs, name: &str, bytes: &[u8]) -> Result<LargeValue, Failure> {
+    let (spool, mut file) = Spool::create(args, name)?;
+    io::Write::write_all(&mut file, bytes).map_err(|error| spool.not_written(&error))?;
+    spool.finish(bytes.len() as u64)
+}
+
+/// Copies a stream into a temporary file.
 async fn spool(
     args: &ProfileArgs,
     key: &EntryKey,
     from: impl Read + Send + 'static,
     name: &Words,
 ) -> Result<LargeValue, Failure> {
-    let home = home_of(args)?;
-    home.create()?;
-    let unwritten = |error| user_file::not_written(home.folder(), &error);
-    let folder = TempDir::with_prefix_in(".value-", home.folder()).map_err(unwritten)?;
-    let path = folder.path().join(safe_name(key.as_str()));
-    let mut file = File::create_new(&path).map_err(unwritten)?;
+    let (spool, mut file) = Spool::create(args, key.as_str())?;
     let copying = tokio::task::spawn_blocking(move || {
         io::copy(&mut from.take(FILE_BYTES_MAX + 1), &mut file)
     });
     let bytes = copying
         .await
         .map_err(Failure::unexpected)?
-        .map_err(unwritten)?;
+        .map_err(|error| spool.not_written(&error))?;
     if bytes > FILE_BYTES_MAX {
         let Words { en, ja } = name;
         let message = words!(
@@ -196,11 +228,7 @@ async fn spool(
         );
         return Err(Failure::new(Code::FileTooLarge, message));
     }
-    Ok(LargeValue {
-        path: files::path_for_node(&path)?,
-        bytes,
-        _spool: Some(folder),
-    })
+    spool.finish(bytes)
 }
 
 /// Why a file that was named cannot be read.

@@ -7,7 +7,7 @@ use data_encoding::BASE64;
 use kukuri_domain::words;
 use serde_json::Value;
 
-use super::lines::Form;
+use super::lines::{Form, with_key};
 use crate::catalogue::Words;
 
 /// The fields of an item of `consul kv export`.
@@ -45,8 +45,15 @@ pub(super) fn read_item(item: &Value) -> Option<Result<Form, Words>> {
     }
 }
 
-/// Returns the items of an object that `etcdctl get` has printed, or `None` if it is a plain object of keys and values.
-pub(super) fn find_etcd_items(fields: &[(String, String)]) -> Option<Result<Vec<Value>, Words>> {
+/// An object that `etcdctl get` has printed.
+pub(super) struct EtcdAnswer {
+    pub(super) items: Vec<Value>,
+    /// The reasons why the import may not be what the user expects.
+    pub(super) warnings: Vec<Words>,
+}
+
+/// Reads an object that `etcdctl get` has printed. Returns `None` if it is a plain object of keys and values.
+pub(super) fn read_etcd_answer(fields: &[(String, String)]) -> Option<Result<EtcdAnswer, Words>> {
     let field = |name: &str| {
         let found = fields.iter().find(|(key, _)| key == name);
         // A field that does not parse as JSON cannot be etcd's, so it counts as missing.
@@ -66,16 +73,33 @@ pub(super) fn find_etcd_items(fields: &[(String, String)]) -> Option<Result<Vec<
     let has_others = fields
         .iter()
         .any(|(key, _)| !ETCD_FIELDS.contains(&key.as_str()));
-    Some(if has_others || !(has_header || any_has("mod_revision")) {
-        Err(ambiguous())
-    } else if !items.is_empty() && !any_has("value") {
-        Err(words!(
-            "it has only keys; export from etcd without --keys-only",
-            "キーしかありません。--keys-only を付けずに etcd から書き出してください"
-        ))
-    } else {
-        Ok(items)
-    })
+    if has_others || !(has_header || any_has("mod_revision")) {
+        return Some(Err(ambiguous()));
+    }
+    let mut warnings = Vec::new();
+    // etcd leaves an empty value out, so empty values look like an export of only the keys. One value may well be
+    // empty. With several, the mistake is more likely, and importing would erase their values in the topic.
+    match items.len() {
+        _ if any_has("value") => {}
+        0 => {}
+        1 => warnings.push(words!(
+            "the only key of this export has an empty value. If that is wrong, export from etcd without --keys-only",
+            "書き出されたキーは一つで、その値は空です。空のはずがなければ、--keys-only を付けずに etcd から書き出してください"
+        )),
+        _ => {
+            return Some(Err(words!(
+                "it has only keys; export from etcd without --keys-only. If all values really are empty, import the output of: jq .kvs FILE",
+                "キーしかありません。--keys-only を付けずに etcd から書き出してください。本当にすべての値が空なら、jq .kvs FILE の出力を読み込んでください"
+            )));
+        }
+    }
+    if field("more") == true {
+        warnings.push(words!(
+            "etcd has more keys than this export holds. To import them all, export without --limit",
+            "etcd には、この書き出しに含まれていないキーがあります。すべて読み込むには、--limit を付けずに書き出してください"
+        ));
+    }
+    Some(Ok(EtcdAnswer { items, warnings }))
 }
 
 pub(super) fn read_etcd_item(item: &Value) -> Result<Form, Words> {
@@ -86,13 +110,17 @@ pub(super) fn read_etcd_item(item: &Value) -> Result<Form, Words> {
             "etcd の 'key' がテキストの Base64 ではありません"
         )
     })?;
-    to_form(key, &item["value"])
+    let mut form = to_form(key, &item["value"])?;
+    // etcd's HTTP gateway writes numbers as strings.
+    let lease = &item["lease"];
+    form.has_lease = !(lease.is_null() || lease == 0 || lease == "0");
+    Ok(form)
 }
 
 fn to_form(key: String, value: &Value) -> Result<Form, Words> {
     // etcd leaves an empty value out, and Consul writes `null`.
     if !value.is_null() && decode(value).is_none() {
-        return Err(ambiguous());
+        return Err(with_key(&ambiguous(), &key));
     }
     Form::new(
         key,

@@ -9,12 +9,14 @@ use data_encoding::BASE64;
 use kukuri_domain::{
     EntryKey, EntryValue, FileId, UnixMs,
     encoding::{self, text_of},
+    file::{Digest, safe_name},
+    limits::ENTRY_VALUE_BYTES_MAX,
     words,
 };
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::{foreign, object, parse_time};
+use super::{Import, foreign, object, parse_time};
 use crate::{
     Code, Failure,
     catalogue::{Language, Words, failure::not_text_in},
@@ -25,6 +27,9 @@ use crate::{
 
 /// The maximum number of wrong lines that the error lists.
 const NAMED_MAX: usize = 10;
+
+/// The most characters of a key that an error repeats.
+const KEY_CHARS_MAX: usize = 80;
 
 /// How much a write's time to live is shortened. The node adds the time to live to the present and rounds up to a full
 /// second. With this slack, the write gets the line's own expiry even if the node handles it up to a second later.
@@ -40,6 +45,8 @@ pub(super) struct Line {
     pub(super) file: Option<NamedFile>,
     /// The path of that file on the disk, once the caller has located it.
     pub(super) path: Option<String>,
+    /// The bytes of that file, if the line itself has a value that is too large for an entry.
+    pub(super) large_value: Option<Vec<u8>>,
 }
 
 /// A file as an exported line names it.
@@ -55,6 +62,8 @@ impl Line {
     pub(super) fn is_held_by(&self, entry: &EntryView) -> bool {
         let value = self.write.value.as_ref().map(EntryValue::as_bytes);
         let is_same_value = match &entry.value {
+            // The id of the file is the hash of such a value.
+            _ if self.large_value.is_some() => true,
             Some(text) => value == Some(text.as_bytes()),
             None => value.map(|bytes| BASE64.encode(bytes)) == entry.value_base64,
         };
@@ -89,6 +98,9 @@ pub(super) struct Form {
     /// Any JSON is accepted here, because a user's own lines may have an unrelated field of this name.
     #[serde(default)]
     file: Value,
+    /// Whether etcd would have deleted the key at the end of a lease.
+    #[serde(skip)]
+    pub(super) has_lease: bool,
 }
 
 impl Form {
@@ -98,21 +110,18 @@ impl Form {
         value_base64: Option<String>,
     ) -> Result<Self, Words> {
         Ok(Self {
-            key: EntryKey::new(key).map_err(explain)?,
+            key: EntryKey::new(key.as_str()).map_err(|error| with_key(&explain(error), &key))?,
             value,
             value_base64,
             expires_at: None,
             file: Value::Null,
+            has_lease: false,
         })
     }
 }
 
 /// Reads and checks all lines, the items of a JSON array, or the fields of a plain object.
-pub(super) fn read(
-    bytes: &[u8],
-    name: &Words,
-    language: Language,
-) -> Result<BTreeMap<EntryKey, Line>, Failure> {
+pub(super) fn read(bytes: &[u8], name: &Words, language: Language) -> Result<Import, Failure> {
     let mut reading = Reading::default();
     let nothing_written = words!("nothing was written", "何も書き込んでいません");
     let taken = reading.take_file(bytes, name);
@@ -146,6 +155,13 @@ fn explain(error: impl Into<Failure>) -> Words {
     Words::new(failure.in_one_line(), failure.heading().ja)
 }
 
+/// Adds the key to the reason why its line is wrong. In an export of etcd, the user could not find it by eye.
+pub(super) fn with_key(Words { en, ja }: &Words, key: &str) -> Words {
+    let start = String::from_iter(key.chars().take(KEY_CHARS_MAX));
+    let key = start.escape_debug();
+    words!("{en} (key '{key}')", "{ja}（キー '{key}'）")
+}
+
 /// The state of parsing one input: the valid lines so far, and the errors of the wrong ones.
 #[derive(Debug, Default)]
 struct Reading {
@@ -153,6 +169,9 @@ struct Reading {
     /// Where each key was found, such as "line 3", for the error about a key that comes twice.
     locations: HashMap<EntryKey, Words>,
     wrong: Vec<Words>,
+    warnings: Vec<Words>,
+    /// The keys that have a lease in etcd.
+    leased: Vec<EntryKey>,
 }
 
 impl Reading {
@@ -176,8 +195,11 @@ impl Reading {
             // This is an export of etcd, one plain object, or the first of several JSON lines.
             (Some(b'{'), Ok(text)) => {
                 match object::read(text).map_err(|error| not_an_object(name, &error))? {
-                    Some(fields) => match foreign::find_etcd_items(&fields) {
-                        Some(Ok(items)) => self.take_items(items, foreign::read_etcd_item),
+                    Some(fields) => match foreign::read_etcd_answer(&fields) {
+                        Some(Ok(answer)) => {
+                            self.warnings = answer.warnings;
+                            self.take_items(answer.items, foreign::read_etcd_item);
+                        }
                         Some(Err(why)) => self.take(untranslated("kvs"), Err(why)),
                         None => self.take_fields(fields),
                     },
@@ -220,7 +242,12 @@ impl Reading {
             en: at_en,
             ja: at_ja,
         } = &location;
-        let line = match form.and_then(line_of) {
+        let checked = form.and_then(|form| {
+            let key = form.key.clone();
+            self.leased.extend(form.has_lease.then(|| key.clone()));
+            line_of(form).map_err(|why| with_key(&why, key.as_str()))
+        });
+        let line = match checked {
             Ok(line) => line,
             Err(Words { en, ja }) => {
                 return self.wrong.push(words!("{at_en}: {en}", "{at_ja}: {ja}"));
@@ -239,11 +266,25 @@ impl Reading {
     }
 
     /// Returns the lines if all are valid, and otherwise an error that lists the wrong ones.
-    fn done(self, name: &Words, language: Language) -> Result<BTreeMap<EntryKey, Line>, Failure> {
+    fn done(mut self, name: &Words, language: Language) -> Result<Import, Failure> {
+        if let Some(first) = self.leased.first() {
+            let n = self.leased.len();
+            let key = first.as_str().escape_debug();
+            self.warnings.push(words!(
+                "keys with a lease in etcd: {n}, such as '{key}'. They do not expire here; delete them, or write them again with --ttl",
+                "etcd でリースの付いたキーが {n} 件あります（'{key}' など）。ここでは期限が付かないので、削除するか、--ttl を付けて書き直してください"
+            ));
+        }
         let count = self.wrong.len();
         let Words { en, ja } = name;
         let message = match count {
-            0 => return Ok(self.lines),
+            0 => {
+                return Ok(Import {
+                    lines: self.lines,
+                    warnings: self.warnings,
+                    ..Import::default()
+                });
+            }
             1 => words!(
                 "a line of {en} is wrong, nothing was written",
                 "{ja}に誤った行があるため、何も書き込んでいません"
@@ -311,7 +352,6 @@ fn line_of(form: Form) -> Result<Line, Words> {
             })?
         }
     };
-    let value = EntryValue::new(bytes).map_err(explain)?;
     let expires_at = match form.expires_at {
         None => None,
         Some(text) => {
@@ -325,12 +365,31 @@ fn line_of(form: Form) -> Result<Line, Words> {
             Some(UnixMs(ms.div_ceil(1_000).saturating_mul(1_000)))
         }
     };
-    Ok(Line {
-        write: EntryWrite::new(form.key, Some(value)),
+    let mut line = Line {
+        write: EntryWrite::new(form.key, None),
         expires_at,
         file,
         path: None,
-    })
+        large_value: None,
+    };
+    if bytes.len() <= ENTRY_VALUE_BYTES_MAX {
+        line.write.value = Some(EntryValue::new(bytes).map_err(explain)?);
+    } else {
+        // As with `kv put`, the value becomes a file.
+        let digest = Digest::of(&bytes).ok_or_else(|| {
+            words!(
+                "the value is larger than a file may be",
+                "値がファイルの上限を超えています"
+            )
+        })?;
+        line.file = Some(NamedFile {
+            id: digest.outline.file(),
+            url: String::new(),
+            name: safe_name(line.write.key.as_str()),
+        });
+        line.large_value = Some(bytes);
+    }
+    Ok(line)
 }
 
 #[cfg(test)]
@@ -338,6 +397,10 @@ mod tests {
     use super::*;
 
     fn lines(text: &str) -> Result<BTreeMap<EntryKey, Line>, Failure> {
+        import(text).map(|import| import.lines)
+    }
+
+    fn import(text: &str) -> Result<Import, Failure> {
         read(
             text.as_bytes(),
             &words!("a file", "ファイル"),
@@ -453,23 +516,21 @@ mod tests {
             r#"{"key":"e","value":"1","expires_at":"soon"}"#,
             "key = f",
             r#"{"value":"1"}"#,
-            &format!(r#"{{"key":"g","value":"{}"}}"#, "x".repeat(65_537)),
         ]
         .join("\n");
         let failure = lines(&text).expect_err("most are wrong");
         assert_eq!(failure.code, Code::Usage);
-        assert!(failure.message.starts_with("9 lines of a file are wrong"));
+        assert!(failure.message.starts_with("8 lines of a file are wrong"));
         let named = failure.details.join("\n");
         for part in [
             "line 2: a key has at least one character",
-            "line 3: neither",
+            "line 3: neither 'value' nor 'value_base64' (key 'b')",
             "line 4: both",
             "line 5: 'value_base64' is not base64",
             "line 6: 'a' is on line 1 too",
             "line 7: 'expires_at' is not a time",
             "line 8: expected value, column 1",
             "line 9: missing field `key`",
-            "line 10: a value has at most 65536 bytes",
         ] {
             assert!(named.contains(part), "{part}: {named}");
         }
@@ -482,6 +543,7 @@ mod tests {
             expires_at: Some(UnixMs(10_000)),
             file: None,
             path: None,
+            large_value: None,
         };
         let ttl = |now| line.write_at(UnixMs(now)).map(|write| write.ttl_ms);
         assert_eq!(ttl(1_000), Some(Some(8_001)));
@@ -524,13 +586,39 @@ mod tests {
     }
 
     #[test]
+    fn what_an_export_of_etcd_loses_is_warned_of() {
+        let answer = |item: &str, rest: &str| {
+            let item = format!(r#"{{"key":"YQ==","create_revision":2,"mod_revision":2{item}}}"#);
+            format!(r#"{{"header":{{"cluster_id":1}},"kvs":[{item}]{rest}}}"#)
+        };
+        for (item, rest, expected) in [
+            (r#","value":"MQ==","lease":0"#, r#","more":false"#, None),
+            (r#","value":"MQ==""#, r#","more":true"#, Some("--limit")),
+            (r#","value":"MQ==","lease":7587"#, "", Some("such as 'a'")),
+            (r#","value":"MQ==","lease":"7587""#, "", Some("such as 'a'")),
+            ("", "", Some("empty value")),
+        ] {
+            let text = answer(item, rest);
+            let Import {
+                lines, warnings, ..
+            } = import(&text).expect(&text);
+            assert_eq!(lines.len(), 1, "{text}");
+            assert_eq!(warnings.len(), usize::from(expected.is_some()), "{text}");
+            assert!(
+                expected.is_none_or(|part| warnings[0].en.contains(part)),
+                "{text}"
+            );
+        }
+    }
+
+    #[test]
     fn a_part_of_their_form_is_refused() {
         for text in [
             r#"{"key":"a","flags":0,"value":"no base64"}"#,
             r#"{"key":"a","flags":0,"value":"1234","note":"mine"}"#,
             r#"{"key":"YQ==","mod_revision":2,"value":"MQ=="}"#,
             r#"{"kvs":[{"key":"YQ==","value":"MQ=="}]}"#,
-            r#"{"kvs":[{"key":"YQ==","mod_revision":2}]}"#,
+            r#"{"kvs":[{"key":"YQ==","mod_revision":2},{"key":"Yg==","mod_revision":3}]}"#,
             &format!(r#"{{"kvs":{ETCD_ITEMS},"mine":1}}"#),
         ] {
             assert!(
