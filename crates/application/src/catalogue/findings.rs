@@ -15,7 +15,7 @@ use crate::{
     ports::{Reason, RelayError},
 };
 
-pub use words::explain_pause;
+pub use words::{explain_pause, remedy_for_copy};
 
 /// What a check found, or why it was skipped. Sizes and times are texts such as "1.2 MB" and "58 min", which are the
 /// same in every language.

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 
 use chrono::{DateTime, Local};
 use kukuri_application::{
-    catalogue::findings::explain_pause,
+    catalogue::findings::{explain_pause, remedy_for_copy},
     ports::RelayError,
     views::{
         Hold, MailboxChangeView, MailboxProposal, MailboxRelay, MailboxRelayState, MailboxView,
@@ -337,8 +337,9 @@ pub fn warnings_for_writer(topic: &str, mailbox: &MailboxView) -> Vec<String> {
     });
     let runs_twice = mailbox.runs_twice.then(|| {
         say!(
-            "this profile runs a second time: its folder was copied. The two overwrite each other's messages in the mailbox. Stop one of them; for a second machine, use kukuri device add",
-            "このプロファイルは、コピーされたフォルダーでも動いています。メールボックスのメッセージを互いに上書きするので、どちらかを止めてください。2 台目には kukuri device add を使います"
+            "this profile runs a second time: its folder was copied. The two overwrite each other's messages in the mailbox. {remedy}",
+            "このプロファイルは、コピーされたフォルダーでも動いています。メールボックスのメッセージを互いに上書きしています。{remedy}",
+            remedy = chosen(remedy_for_copy())
         )
     });
     left_out.into_iter().chain(runs_twice).collect()

@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 
 use chrono::DateTime;
 use kukuri_application::{
+    catalogue::findings::Finding,
     ports::StoreTrouble,
     views::{
         AuthorView, InStepView, MailboxView, OtherCopyView, OutOfStepView, PeerView, StalledView,
@@ -181,12 +182,8 @@ pub fn node_status(status: &StatusView, peers: &[PeerView], now: UnixMs) -> Stri
 
 /// Another process that uses the keys of this profile.
 pub fn other_copy(other: &OtherCopyView) -> String {
-    say!(
-        "this profile runs a second time, at {address}: its folder was copied. Both disturb each other. Stop one of them; for a second machine, use kukuri backup and {restore}",
-        "このプロファイルは {address} でも動いています。フォルダーが写されたためで、互いに邪魔をします。どちらかを止めてください。二台目には kukuri backup と {restore} を使ってください",
-        restore = "kukuri restore",
-        address = text::one_line(&other.address)
-    )
+    let address = text::one_line(&other.address);
+    crate::language::chosen(Finding::NodeCopied { address }.words())
 }
 
 /// `/status`

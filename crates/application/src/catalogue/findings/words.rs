@@ -13,6 +13,15 @@ use crate::{
     ports::Reason,
 };
 
+/// The remedy for a profile that runs twice. A copy has the original's device key, so it can be neither paired nor
+/// restored into until its profile is gone.
+pub fn remedy_for_copy() -> Words {
+    words!(
+        "Stop kukuri on the copy, and move the profile's folder away there. Then join its topics again, or pair it as a device of yours",
+        "コピーの側で kukuri を止め、プロファイルのフォルダーを別の場所へ移してください。その後、トピックに参加し直すか、自分のデバイスとしてペアリングします"
+    )
+}
+
 /// Why the user's posts are not put into a mailbox, as a sentence without its full stop.
 pub fn explain_pause(pause: MailboxPause) -> Words {
     let Words { en, ja } = match pause {
@@ -75,10 +84,13 @@ impl Finding {
                 "the node's control socket exists but did not reply",
                 "制御ソケットはありますが、ノードが応答しません"
             ),
-            Finding::NodeCopied { address } => words!(
-                "this profile runs a second time, at {address}: its folder was copied",
-                "フォルダーが複製され、このプロファイルが {address} でも動いています"
-            ),
+            Finding::NodeCopied { address } => {
+                let Words { en, ja } = remedy_for_copy();
+                words!(
+                    "this profile runs a second time, at {address}: its folder was copied. {en}",
+                    "フォルダーがコピーされ、このプロファイルが {address} でも動いています。{ja}"
+                )
+            }
             Finding::ProfileHeld { holder } => words!(
                 "none answers, and {holder} has the profile",
                 "{holder} がプロファイルを使っていて、応答しません"
