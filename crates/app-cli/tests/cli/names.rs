@@ -177,3 +177,21 @@ fn slow_the_chat_posts_a_ticket_only_when_it_is_sent_twice() {
     chat.press(&format!("{line}\r"));
     until("it is posted", || texts(&home, "lobby") == [line.as_str()]);
 }
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_playbook_creates_its_topic_only_once() {
+    for node in [Node::Running, Node::PerCommand] {
+        let home = named("mika");
+        let _node = node.start(&home);
+        ok(&home, &["topic", "join", "lab"]);
+        let create = || crate::program::json_of(&home, &["topic", "create", "Lab", "--if-missing"]);
+        let first = create();
+        let second = create();
+        assert_eq!([&first["created"], &second["created"]], [true, false]);
+        assert_eq!(first["id"], second["id"]);
+        let mut all = topics(&home);
+        all.sort();
+        assert_eq!(all, ["lab private", "lab public"]);
+    }
+}

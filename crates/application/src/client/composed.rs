@@ -25,7 +25,7 @@ use crate::{
     use_cases::{context::safety_words, topics::links::parse_link},
     views::{
         Availability, LinkPreview, OwnedTopicView, PostView, RecreatedTopic, ReplacedView,
-        RequestView, Role, Standing, TicketPreview, TopicEvent,
+        RequestView, Role, Standing, TicketPreview, TopicEvent, TopicView,
     },
 };
 
@@ -95,6 +95,29 @@ impl Client {
         match self.readable_topic(topic).await {
             Err(failure) if failure.code == Code::NotJoined => Ok(requests.pop()),
             found => found.map(|_| None),
+        }
+    }
+
+    /// Like [`create_as`](Self::create_as), unless a private topic has the name already. Returns the topic, and
+    /// whether it is new. It never gives the topic a numbered name.
+    ///
+    /// # Errors
+    /// Those of [`create_as`](Self::create_as).
+    pub async fn create_if_missing(
+        &self,
+        name: TopicName,
+        local_name: Option<TopicName>,
+        spelling: Option<&str>,
+    ) -> Result<(TopicView, bool), Failure> {
+        // The node refuses a local name that is taken, so two calls at the same moment make only one topic.
+        let wanted = local_name.unwrap_or_else(|| name.clone());
+        match self.create_as(name, Some(wanted.clone()), spelling).await {
+            Err(failure) if failure.code == Code::Refused => {
+                let mut topics = self.topics().await?.into_iter();
+                let found = topics.find(|it| it.name == wanted && it.standing.is_some());
+                found.map(|topic| (topic, false)).ok_or(failure)
+            }
+            created => created.map(|topic| (topic, true)),
         }
     }
 

@@ -189,6 +189,12 @@ pub enum TopicCommand {
         ))]
         #[arg(long = "as", value_name = "NAME")]
         local_name: Option<String>,
+        #[arg(help = pick(
+            "Succeed without a change if you have a private topic of this name already",
+            "同じ名前の非公開トピックがすでにあれば、何も変えずに成功する",
+        ))]
+        #[arg(long, conflicts_with = "from")]
+        if_missing: bool,
     },
     #[command(about = pick(
         "Print an invite with which somebody can join a private topic",
@@ -617,6 +623,7 @@ const CREATE_EXAMPLES: AfterHelp = AfterHelp(&[
     ),
     Examples(&[
         "kukuri topic create family",
+        "kukuri topic create family --if-missing",
         "kukuri topic create family2 --from family",
         "kukuri topic invite family",
         "kukuri join family",

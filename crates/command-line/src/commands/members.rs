@@ -77,6 +77,34 @@ pub(super) async fn create(
     .await
 }
 
+/// `kukuri topic create --if-missing`
+pub(super) async fn create_if_missing(
+    args: &ProfileArgs,
+    name: &str,
+    local_name: Option<TopicName>,
+) -> Result<(), Failure> {
+    let spelling = Some(name);
+    let name = name.parse::<TopicName>()?;
+    // A node lists only the topics that it has started.
+    with_node(args, async |access, console| {
+        let client = access.client();
+        let (topic, is_new) = client.create_if_missing(name, local_name, spelling).await?;
+        let mut answer = json!(topic);
+        answer["created"] = json!(is_new);
+        console.answer(&answer, |_| {
+            if is_new {
+                return render::created(&topic);
+            }
+            say!(
+                "you have the private topic #{name} already; nothing was changed",
+                "非公開トピック #{name} はすでにあります。何も変更していません",
+                name = topic.name
+            )
+        })
+    })
+    .await
+}
+
 /// `kukuri topic create --from`
 pub(super) async fn create_from(
     args: &ProfileArgs,

@@ -56,6 +56,12 @@ pub async fn run(args: &ProfileArgs, command: &TopicCommand) -> Result<(), Failu
             .await
         }
         TopicCommand::Create {
+            name,
+            local_name,
+            if_missing: true,
+            ..
+        } => members::create_if_missing(args, name, parsed(local_name)?).await,
+        TopicCommand::Create {
             name, local_name, ..
         } => members::create(args, name, parsed(local_name)?).await,
         TopicCommand::Invite(options) => members::invites::invite(args, options).await,
