@@ -46,12 +46,8 @@ pub async fn network(place: &Place) -> ChecksView {
 pub fn warnings(place: &Place) -> Vec<CheckView> {
     let mut warnings = Vec::new();
     let mut add = |name, result, finding| warnings.push(CheckView::new(name, result, finding, 0));
-    if let Some(file_system) = mounts::find_local_locks(&place.home.database()) {
-        add(
-            CheckName::Database,
-            CheckResult::Warn,
-            Finding::LocalLocks { file_system },
-        );
+    if let Some(finding) = mounts::find_unfit(&place.home.database()) {
+        add(CheckName::Database, CheckResult::Warn, finding);
     }
     if place.home.is_borrowed_by_root() {
         add(CheckName::Files, CheckResult::Warn, Finding::RootInProfile);

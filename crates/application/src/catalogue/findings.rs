@@ -120,6 +120,11 @@ pub enum Finding {
         /// The type of the file system, and the mount option that keeps its locks local.
         file_system: String,
     },
+    /// The profile is on a network file system, where SQLite's write-ahead log does not work.
+    NetworkShare {
+        /// The type of the file system.
+        file_system: String,
+    },
     /// Root uses another user's profile.
     RootInProfile,
     /// Other users of this machine can read a file that holds a passphrase or a shared secret.

@@ -95,6 +95,10 @@ impl Finding {
                 "none answers, and {holder} has the profile",
                 "{holder} がプロファイルを使っていて、応答しません"
             ),
+            Finding::NetworkShare { file_system } => words!(
+                "the profile is on a network file system ({file_system}), where the database's write-ahead log is not safe. That can damage the database; move the profile to a local disk",
+                "プロファイルがネットワークファイルシステム（{file_system}）にあります。ここではデータベースのログ（WAL）が安全に動かず、データベースが壊れるおそれがあります。ローカルのディスクに移してください"
+            ),
             Finding::LocalLocks { file_system } => words!(
                 "the profile is on a file system without common locks ({file_system}). Using it from two sides loses messages and damages the database; move it to a local disk",
                 "プロファイルが、ロックを共有しないファイルシステム（{file_system}）にあります。二か所から使うとメッセージが失われ、データベースが壊れます。ローカルのディスクに移してください"
