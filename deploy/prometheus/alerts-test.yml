@@ -156,3 +156,39 @@ tests:
             exp_annotations:
               summary: seed:9464 uses 2GiB of memory
               do: keep its log, start it again, and report the bug
+
+  - name: a write that reaches nobody
+    interval: 1m
+    input_series:
+      - series: 'kukuri_topic_unconfirmed_age_seconds{instance="seed:9464", topic="lab"}'
+        values: '3540+60x10'
+      - series: 'kukuri_topic_unconfirmed_age_seconds{instance="peer-1:9464", topic="lab"}'
+        values: '3540 3600 3660 0x8'
+    alert_rule_test:
+      - alertname: KukuriUnconfirmed
+        eval_time: 6m
+      - alertname: KukuriUnconfirmed
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: 'seed:9464', topic: lab}
+            exp_annotations:
+              summary: 'no member of #lab has confirmed what seed:9464 wrote 1h 6m 0s ago'
+              do: run `kukuri sync` with the topic there; until a member has the write, it may exist only on that disk
+
+  - name: backups that have stopped
+    interval: 1m
+    input_series:
+      - series: 'kukuri_backup_age_seconds{instance="seed:9464"}'
+        values: '345600+60x70'
+      - series: 'kukuri_backup_age_seconds{instance="peer-1:9464"}'
+        values: '86400+60x70'
+    alert_rule_test:
+      - alertname: KukuriBackupOld
+        eval_time: 59m
+      - alertname: KukuriBackupOld
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: 'seed:9464'}
+            exp_annotations:
+              summary: the last backup of seed:9464 is 4d 1h 0m 0s old
+              do: run `kukuri doctor` there; it says why automatic backups fail

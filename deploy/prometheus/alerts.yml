@@ -48,6 +48,24 @@ groups:
           summary: "{{ $labels.instance }} is connected in #{{ $labels.topic }}, but holds other posts than everybody else"
           do: "run `kukuri status` there; it names a wrong clock and a database that takes nothing"
 
+      - alert: KukuriUnconfirmed
+        expr: kukuri_topic_unconfirmed_age_seconds > 3600
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "no member of #{{ $labels.topic }} has confirmed what {{ $labels.instance }} wrote {{ $value | humanizeDuration }} ago"
+          do: "run `kukuri sync` with the topic there; until a member has the write, it may exist only on that disk"
+
+      - alert: KukuriBackupOld
+        expr: kukuri_backup_age_seconds > 3 * 24 * 3600
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "the last backup of {{ $labels.instance }} is {{ $value | humanizeDuration }} old"
+          do: "run `kukuri doctor` there; it says why automatic backups fail"
+
       - alert: KukuriDhtLost
         expr: kukuri_dht_nodes == 0 and max_over_time(kukuri_dht_nodes[1d]) > 0
         for: 15m

@@ -55,6 +55,7 @@ mod tests {
             expiry::EXPIRING,
             log::UNSENT,
             log::OWN,
+            log::OLDEST_UNCONFIRMED,
             log::OWN_EVENTS,
             log::SMALL_COPIES,
             log::RECEIVED,

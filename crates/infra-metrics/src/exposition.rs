@@ -22,7 +22,7 @@ use prometheus_client::{
     registry::{Registry, Unit},
 };
 
-use crate::{Directions, Readings};
+use crate::{Directions, Readings, ages::Ages};
 
 /// The labels of one series.
 pub(super) type Labels = Vec<(&'static str, String)>;
@@ -109,6 +109,7 @@ impl Recorder {
     pub(super) fn text(
         &self,
         status: &StatusView,
+        ages: &Ages,
         readings: &Readings,
         format: Format,
     ) -> Result<String, fmt::Error> {
@@ -116,7 +117,12 @@ impl Recorder {
         of_process(&mut registry, status.process);
         let node = registry.sub_registry_with_prefix("kukuri");
         of_node(node, status);
-        of_topics(node, &status.topics);
+        of_topics(node, &status.topics, ages);
+        if let Some(age) = ages.backup {
+            let help = "Time since the last backup was made";
+            let age = ConstGauge::new(whole(age.as_secs()));
+            node.register_with_unit("backup_age", help, Unit::Seconds, age);
+        }
         node.register_with_unit(
             "member_found",
             "Time that the search and the dial took which connected a member",
@@ -176,7 +182,7 @@ fn of_node(node: &mut Registry, status: &StatusView) {
     );
 }
 
-fn of_topics(node: &mut Registry, topics: &[TopicView]) {
+fn of_topics(node: &mut Registry, topics: &[TopicView], ages: &Ages) {
     let labels = |topic: &TopicView| -> Labels {
         let visibility = match topic.visibility {
             Visibility::Public => "public",
@@ -222,6 +228,17 @@ fn of_topics(node: &mut Registry, topics: &[TopicView]) {
         "topic_events_missing",
         "Events that members have and that are still to be fetched",
         |topic| whole(topic.flow.missing),
+    );
+    let unconfirmed = Family::<Labels, Gauge>::default();
+    for topic in topics {
+        let secs = ages.unconfirmed.get(&topic.id).map_or(0, Duration::as_secs);
+        unconfirmed.get_or_create(&labels(topic)).set(whole(secs));
+    }
+    node.register_with_unit(
+        "topic_unconfirmed_age",
+        "Age of the oldest own post or value that no member has confirmed",
+        Unit::Seconds,
+        unconfirmed,
     );
     let events = Family::<Labels, Counter>::default();
     for topic in topics {

@@ -4,6 +4,7 @@
 //! `/readyz` whether others can use it. The values come from the node's [`Client`] and from
 //! [`Readings`] of the other adapters. A slow reader must never hold up the node.
 
+mod ages;
 mod exposition;
 mod readings;
 
@@ -25,6 +26,7 @@ use tokio::{
     task::JoinSet,
 };
 
+use ages::Ages;
 use exposition::{Format, Recorder};
 pub use readings::{Directions, Readings};
 
@@ -165,7 +167,11 @@ impl Served {
             Ok(status) => status,
             Err(error) => return unavailable(&error),
         };
-        match self.recorder.text(&status, &(self.read)(), format) {
+        let ages = match Ages::read(&self.client, &status.topics).await {
+            Ok(ages) => ages,
+            Err(error) => return unavailable(&error),
+        };
+        match self.recorder.text(&status, &ages, &(self.read)(), format) {
             Ok(body) => response(StatusCode::OK, format.content_type(), body),
             Err(error) => text(StatusCode::INTERNAL_SERVER_ERROR, &format!("{error}\n")),
         }

@@ -114,6 +114,30 @@ async fn a_scrape_has_each_value_under_its_name() {
 }
 
 #[tokio::test]
+async fn the_age_of_a_write_that_nobody_confirms_grows() {
+    let mut tasks = JoinSet::new();
+    let client = node(&mut tasks);
+    let lobby: TopicName = "lobby".parse().expect("a name");
+    client.join(&lobby).await.expect("joined");
+    assert_eq!(client.unconfirmed_age_ms(&lobby).await.expect("read"), None);
+    client.post(&lobby, "hello").await.expect("stored");
+    tokio::time::pause();
+    tokio::time::advance(Duration::from_secs(7_200)).await;
+    tokio::time::resume();
+
+    let server = serve(LOOPBACK, &client).await.expect("a free port");
+    let response = ask(server.addr(), "GET /metrics", "localhost").await;
+    let series = r#"kukuri_topic_unconfirmed_age_seconds{topic="lobby",visibility="public"} "#;
+    let age = response.lines().find_map(|line| line.strip_prefix(series));
+    let age: u64 = age.expect(&response).parse().expect("a number");
+    assert!((7_200..8_000).contains(&age), "{age}");
+    assert!(
+        !response.contains("kukuri_backup_age_seconds"),
+        "{response}"
+    );
+}
+
+#[tokio::test]
 async fn each_request_gets_its_status() {
     let mut tasks = JoinSet::new();
     let client = node(&mut tasks);

@@ -132,6 +132,10 @@ fn prometheus_has_an_answer_to_each_query_of_the_dashboard() {
     }
     // Only a post that arrives while both are connected has a time of delivery.
     aoi.json(&["post", "lobby", "hello"]);
+    // Only a node that has a backup tells its age.
+    let mut backup = taro.home.kukuri(&["backup", "--passphrase-file"]);
+    backup.args([taro.home.passphrase(), taro.home.beside("backup")]);
+    run(&mut backup, "").check(0, &[]);
 
     promtool(&["check", "metrics"], &figures_of(taro_addr)).check(0, &[]);
 

@@ -140,6 +140,14 @@ requests! {
     "topic.unconfirmed" [Window, Browser] TopicUnconfirmed { topic: TopicRef } -> Vec<UnconfirmedMessage>,
     pub fn unconfirmed_messages = local.node()?.show_unconfirmed(&topic);
 
+    /// The age in milliseconds of the oldest post or value of the last 90 days that this device has written, and that
+    /// no other device has confirmed. `None` if there is none.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::NoNode`].
+    "topic.unconfirmed_age" [] TopicUnconfirmedAge { topic: TopicRef } -> Option<u64>,
+    pub fn unconfirmed_age_ms = local.node()?.measure_unconfirmed_age(&topic);
+
     /// The private topics and talks that were left, by name.
     ///
     /// # Errors

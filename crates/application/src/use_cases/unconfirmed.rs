@@ -1,8 +1,10 @@
 //! Lists the posts from this device in a private topic that some member has not confirmed, and who is missing.
 //!
 //! A member confirms a post with a receipt from one of their devices. Front ends show this list so that the user knows
-//! what has not arrived, for example before leaving the topic. The receipt of a removed device must never count,
+//! what has not arrived, for example before leaving the topic. The receipt of a removed device must never count there,
 //! because that device may be with a thief.
+//!
+//! For monitoring, it also says how long this device's writes in any topic have waited for their first receipt.
 
 use std::{cmp::Reverse, collections::BTreeSet};
 
@@ -28,6 +30,18 @@ impl Running {
     ) -> Result<Vec<UnconfirmedMessage>, Failure> {
         self.list_unconfirmed(self.stored.find_topic(topic).await?.id)
             .await
+    }
+
+    /// The age in milliseconds of this device's oldest post or value that no other device has confirmed.
+    pub(crate) async fn measure_unconfirmed_age(
+        &self,
+        topic: &TopicRef,
+    ) -> Result<Option<u64>, Failure> {
+        let id = self.stored.find_topic(topic).await?.id;
+        let now = self.stored.now();
+        let since = UnixMs(now.0.saturating_sub(UNCONFIRMED_LIFE_MS));
+        let oldest = self.stored.store.oldest_unconfirmed(id, since).await?;
+        Ok(oldest.map(|at| now.0.saturating_sub(at.0)))
     }
 
     /// The posts of this device that a member has not confirmed, newest first.

@@ -125,6 +125,25 @@ pub(super) const UNSENT: &str = concat!(
     LIMIT ?2"
 );
 
+/// `?2` is a second.
+pub(super) const OLDEST_UNCONFIRMED: &str = concat!(
+    "
+    SELECT o.created_at, o.ms, o.id
+    FROM own_events o
+    CROSS JOIN events e ON e.id = o.id
+    CROSS JOIN topic_events t
+        ON t.topic = o.topic AND t.created_at = e.created_at AND t.ms = e.ms AND t.id = e.id
+    WHERE o.topic = ?1 AND o.created_at >= ?2 AND o.held_by = 0 AND (e.kind IN ",
+    crate::kinds::kinds!(posts),
+    " OR e.kind = ",
+    crate::kinds::kinds!(entry),
+    ") AND ",
+    is_live!("?3"),
+    "
+    ORDER BY o.created_at, o.ms, o.id
+    LIMIT 1"
+);
+
 /// A keyed event with an end has lost its slot. `?2` and `?3` are seconds, which the index can use.
 pub(super) const OWN_EVENTS: &str = concat!(
     "
@@ -431,6 +450,20 @@ impl EventLog for Database {
         let now = self.now();
         self.read(move |conn| sql::rows(conn, UNSENT, params![topic.0, limit, now], stored_event))
             .await
+    }
+
+    async fn oldest_unconfirmed(
+        &self,
+        topic: TopicId,
+        since: UnixMs,
+    ) -> Result<Option<UnixMs>, StoreError> {
+        let now = self.now();
+        self.read(move |conn| {
+            let values = params![topic.0, to_column(since.secs()), now];
+            let oldest = sql::first(conn, OLDEST_UNCONFIRMED, values, event_order)?;
+            Ok(oldest.map(|order| order.at()))
+        })
+        .await
     }
 
     async fn own_events(

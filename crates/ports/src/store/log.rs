@@ -207,6 +207,17 @@ pub trait EventLog: Send + Sync {
     /// [`StoreError`].
     async fn unsent(&self, topic: TopicId, limit: u32) -> Result<Vec<StoredEvent>, StoreError>;
 
+    /// When the oldest own [live](Self::get_live) post or entry was written that has no receipt. Only those from the
+    /// second of `since` on count, and the cost grows with the own events of that time.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn oldest_unconfirmed(
+        &self,
+        topic: TopicId,
+        since: UnixMs,
+    ) -> Result<Option<UnixMs>, StoreError>;
+
     /// The [live](Self::get_live) events that `query` selects, newest first, without writes that have lost their
     /// key. The cost grows with the topic's events within its time.
     ///

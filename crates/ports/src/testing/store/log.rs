@@ -9,7 +9,10 @@ use std::{
 use async_trait::async_trait;
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, PeerId, SignedEvent, TopicId, UnixMs, VerifiedEvent,
-    event::membership::is_deletable, limits::POST_FILES_MAX, mailbox::SMALL_COPY_KIND,
+    entry::ENTRY_KIND,
+    event::{is_post, membership::is_deletable},
+    limits::POST_FILES_MAX,
+    mailbox::SMALL_COPY_KIND,
     wire::SetSummary,
 };
 use tokio::sync::watch;
@@ -254,6 +257,22 @@ impl EventLog for MemoryStore {
                 .values()
                 .filter(|r| r.own.as_ref().is_some_and(|o| o.sent_to == 0) && t.is_live(r));
             unsent.take(limit as usize).map(Row::stored).collect()
+        })
+    }
+
+    async fn oldest_unconfirmed(
+        &self,
+        topic: TopicId,
+        since: UnixMs,
+    ) -> Result<Option<UnixMs>, StoreError> {
+        self.read(topic, |t| {
+            let oldest = t.rows.values().find(|row| {
+                row.own.as_ref().is_some_and(|own| own.holders.is_empty())
+                    && row.event.order().at().secs() >= since.secs()
+                    && (is_post(row.event.kind()) || row.event.kind() == ENTRY_KIND)
+                    && t.is_live(row)
+            });
+            oldest.map(|row| row.event.order().at())
         })
     }
 

@@ -1,7 +1,7 @@
 //! The queries of a mailbox.
 
 use kukuri_domain::{
-    EntryValue, EventId, Hlc, SignedEvent, TopicName, UnixMs,
+    EntryValue, EventId, Hlc, PeerId, SignedEvent, TopicName, UnixMs,
     event::Draft,
     file::FileHash,
     limits::{PARCEL_EVENTS_BYTES_MAX, POST_FILES_MAX},
@@ -29,14 +29,14 @@ pub(super) async fn check(store: &impl EventLog) {
         Draft::entry(&name, &key, Some(&value), clock, None)
     };
 
-    put(post("too early", 0), Origin::Local).await;
+    let early = put(post("too early", 0), Origin::Local).await;
     let first = put(post("first", 1), Origin::Local).await;
     let received = put(post("from another device", 2), Origin::Peer).await;
     let restored = put(post("from an own parcel", 3), Origin::Peer).await;
     let deleted = put(post("deleted", 4), Origin::Local).await;
     let deletion = Draft::deletion(&name, &[(deleted.id(), deleted.kind())], at(5));
     let deletion = put(deletion, Origin::Local).await;
-    put(write(6), Origin::Local).await;
+    let loser = put(write(6), Origin::Local).await;
     let winner = put(write(7), Origin::Local).await;
     let large = put(post(&"x".repeat(PARCEL_EVENTS_BYTES_MAX), 8), Origin::Local).await;
     let copy = Draft {
@@ -67,6 +67,14 @@ pub(super) async fn check(store: &impl EventLog) {
     let newest = async |limit| store.newest_received(TOPIC, limit).await.expect("ids");
     assert_eq!(newest(10).await, [restored.id(), received.id()]);
     assert_eq!(newest(1).await, [restored.id()]);
+
+    let oldest = async |since| store.oldest_unconfirmed(TOPIC, since).await.expect("read");
+    assert_eq!(oldest(at(0)).await, Some(at(0)));
+    assert_eq!(oldest(at(1_000)).await, None);
+    let held = store.record_held(TOPIC, PeerId([1; 32]), vec![early.id(), first.id()]);
+    held.await.expect("record_held");
+    // A write that has lost its key counts. Otherwise a machine that keeps rewriting one key would never look cut off.
+    assert_eq!(oldest(at(0)).await, Some(loser.order().at()));
 }
 
 pub(super) async fn check_small_copies(store: &impl EventLog) {
