@@ -28,6 +28,8 @@ mod faults;
 mod files;
 #[cfg(unix)]
 mod first_hour;
+#[cfg(target_os = "linux")]
+mod fleet;
 #[cfg(unix)]
 mod following;
 #[cfg(target_os = "linux")]

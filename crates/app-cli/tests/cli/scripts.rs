@@ -11,14 +11,24 @@ use crate::{
     program::{Home, Running, json_of, run, until, up},
 };
 
-/// The one fenced block of the page that contains this, without its fences.
-fn block(part: &str) -> String {
-    let page = page("docs/guide/scripts.md");
+/// The fenced blocks of a page, without their fences.
+pub fn blocks_of(path: &str) -> Vec<String> {
+    let page = page(path);
     let blocks = page.split("```").skip(1).step_by(2);
-    let found = Vec::from_iter(blocks.filter(|block| block.contains(part)));
+    let texts = blocks.map(|block| block.split_once('\n').expect("a line for the language").1);
+    texts.map(str::to_owned).collect()
+}
+
+/// The one fenced block of a page that contains this.
+pub fn block_of(path: &str, part: &str) -> String {
+    let mut found = blocks_of(path);
+    found.retain(|block| block.contains(part));
     assert_eq!(found.len(), 1, "{part}: {found:#?}");
-    let (_language, text) = found[0].split_once('\n').expect("a first line");
-    text.to_owned()
+    found.remove(0)
+}
+
+fn block(part: &str) -> String {
+    block_of("docs/guide/scripts.md", part)
 }
 
 /// A member of #lab with the page's scripts.
@@ -33,11 +43,12 @@ impl Machine {
         let home = named(name);
         let ticket = ok(server, &["topic", "invite", "lab"]).out;
         accept(&home, &ticket, &[]).check(0, &[]);
-        for name in ["notify.sh", "disk.py", "apply.sh"] {
+        for name in ["notify.sh", "disk.py"] {
             write_script(&home, name, &block(&format!("# {name}:")));
         }
         let notify = "#!/bin/sh\nprintf '%s: %s\\n' \"$2\" \"$3\" >> notified\n";
         write_script(&home, "notify-send", notify);
+        write_script(&home, "apply.sh", "#!/bin/sh\ncat >> changes\n");
         let server = near(server);
         Self { home, server }
     }
@@ -84,11 +95,17 @@ impl Machine {
         fs::read_to_string(self.home.beside(name)).unwrap_or_default()
     }
 
+    /// Waits until the changes that `apply.sh` got add up to these values.
     #[track_caller]
     fn wait_for_config(&self, expected: &Value) {
-        until("the configuration is applied", || {
-            let config = serde_json::from_str::<Value>(&self.read("config.json"));
-            config.is_ok_and(|config| config == *expected)
+        until("the changes have come", || {
+            let mut config = json!({});
+            // The last line may be half written.
+            let changes = self.read("changes");
+            for entry in changes.lines().flat_map(serde_json::from_str::<Value>) {
+                config[entry["key"].as_str().expect("a key")] = entry["value"].clone();
+            }
+            config == *expected
         });
     }
 }
@@ -102,18 +119,10 @@ fn server() -> (Home, Running) {
 
 #[test]
 #[ignore = "slow: cargo xtask test slow"]
-fn slow_three_machines_share_a_configuration_through_restarts() {
+fn slow_a_watcher_misses_no_change_through_restarts() {
     let (server, _node) = server();
     let watcher = Machine::invited("watcher", &server);
-    let cron = Machine::invited("cron", &server);
-    let crontab = block("*/15");
-    let (_, job) = crontab.split_once("* * * *").expect("a line of cron");
-    let check = |expected: Value| {
-        cron.run(job);
-        for machine in [&cron, &watcher] {
-            machine.wait_for_config(&expected);
-        }
-    };
+    let check = |expected: Value| watcher.wait_for_config(&expected);
     let put = |value: &str| ok(&server, &["kv", "put", "lab", "config/port", value]);
 
     // At boot the watcher is faster than the service.
@@ -121,8 +130,8 @@ fn slow_three_machines_share_a_configuration_through_restarts() {
     let watching = watcher.start(&block("--cursor apply.cursor"));
     check(json!({ "config/port": "1" }));
     let node = watcher.up();
-    cron.run(&block("kv put lab config/motd"));
     let motd = "Maintenance on Sunday";
+    ok(&server, &["kv", "put", "lab", "config/motd", motd]);
     check(json!({ "config/port": "1", "config/motd": motd }));
 
     node.stop_cleanly();
@@ -134,7 +143,7 @@ fn slow_three_machines_share_a_configuration_through_restarts() {
     ok(&server, &["kv", "delete", "lab", "config/motd"]);
     ok(&watcher.home, &["sync", "lab"]);
     let watching = watcher.start(&block("--cursor apply.cursor"));
-    check(json!({ "config/port": "2" }));
+    check(json!({ "config/port": "2", "config/motd": null }));
     watching.stop().check(130, &[]);
 
     // The same by the unit, with the folders that systemd would name and make.
@@ -143,7 +152,7 @@ fn slow_three_machines_share_a_configuration_through_restarts() {
     watcher.run("mkdir -p state/kukuri-watch");
     put("3");
     let _watching = watcher.start(&start_of_unit("lab"));
-    check(json!({ "config/port": "3" }));
+    check(json!({ "config/port": "3", "config/motd": null }));
 }
 
 #[test]
@@ -219,7 +228,7 @@ fn slow_a_pipe_gets_the_texts_of_new_posts() {
 }
 
 /// The command of the unit `kukuri-watch@INSTANCE`, as a line of shell.
-fn start_of_unit(instance: &str) -> String {
+pub fn start_of_unit(instance: &str) -> String {
     let unit = page("deploy/kukuri-watch@.service");
     let start = unit.lines().find_map(|it| it.strip_prefix("ExecStart="));
     let start = start.expect("it starts something").to_owned();
