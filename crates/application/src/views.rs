@@ -868,6 +868,10 @@ pub struct TopicView {
     pub id: TopicId,
     /// Who may join.
     pub visibility: Visibility,
+    /// Whether it is a private topic that machines join by its name and a shared secret. Absent if not.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub has_shared_secret: bool,
     /// The number of a private topic's present epoch, the period in which its members use one secret.
     pub epoch: Epoch,
     /// Whether this device is a member of the private topic, waits to be let in, or is out; `None` in a public topic,

@@ -28,6 +28,12 @@ pub const PAGE_PINS_MAX: usize = 3;
 /// Authors that an answer addresses: that of the post, and those whom the post addressed.
 pub const REPLY_AUTHORS_MAX: usize = 32;
 
+/// Least length of a topic's shared secret, in characters: 128 random bits in hexadecimal.
+pub const SHARED_SECRET_CHARS_MIN: usize = 32;
+
+/// Greatest length of a topic's shared secret, in characters. A longer text is probably the wrong file.
+pub const SHARED_SECRET_CHARS_MAX: usize = 1_024;
+
 /// Greatest length of an entry's key, in bytes of UTF-8.
 pub const ENTRY_KEY_BYTES_MAX: usize = 256;
 

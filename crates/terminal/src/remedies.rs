@@ -388,6 +388,11 @@ fn topic(remedy: &TopicRemedy) -> Spelling {
         JoinTopic { topic } => Run(format!("topic join {}", argument(topic))),
         ReturnAsOwner { topic } => Run(format!("topic owner {} --return", argument(topic))),
         CopyWholeLink => Plain,
+        MakeSharedSecret => Append(
+            ": (umask 077; openssl rand -hex 32 > FILE)",
+            ": (umask 077; openssl rand -hex 32 > FILE)",
+        ),
+        LeaveOrRename { topic } => Run(format!("topic leave {}", argument(topic))),
         InviteInstead { topic } => Run(format!("topic invite {}", argument(topic))),
         ListTopics => run("topic list"),
         ListTopicIds => run("topic list --json"),

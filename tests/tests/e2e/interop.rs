@@ -9,13 +9,14 @@ use kukuri_application::{
     ports::{Identity as _, SecretBytes},
     testing::deadline,
 };
-use kukuri_domain::{UnixMs, event::Draft, wire::GossipFrame};
+use kukuri_domain::{TopicKeys, UnixMs, event::Draft, wire::GossipFrame};
 use kukuri_harness::{
     netns::Namespace,
     node::fresh_topic,
     public_dht::{PORT, lead_names_here},
     script::{self, NodeArgs, Process, unix_ms},
     stock,
+    tickets::post,
 };
 use kukuri_infra_keyring::LocalIdentity;
 use serde_json::Value;
@@ -97,11 +98,7 @@ impl Pair {
     /// else is counted.
     async fn talk(&mut self) -> anyhow::Result<()> {
         let topic = self.topic.clone();
-        let post = script::Request::Post {
-            topic: topic.clone(),
-            text: "to a stranger".to_owned(),
-        };
-        let posted = self.ours.ask(&post).await?;
+        let posted = post(&mut self.ours, &topic, "to a stranger").await?;
         let id = posted["id"].as_str().unwrap_or_default().to_owned();
         let carries_it = |line: &Value| {
             // Other bytes than a frame of ours do not carry the post.
@@ -160,5 +157,35 @@ async fn netns_a_stock_node_finds_kukuri() -> anyhow::Result<()> {
     pair.stock_joins().await?;
     pair.wait_until_neighbours().await?;
     pair.talk().await?;
+    pair.end().await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs root and network namespaces: cargo xtask test netns"]
+async fn netns_a_stock_node_gets_nothing_of_a_topic_with_a_shared_secret() -> anyhow::Result<()> {
+    let mut pair = Pair::new().await?;
+    let topic = pair.topic.clone();
+    pair.stock_joins().await?;
+    pair.ours_joins().await?;
+    let join = script::Request::JoinWithSecret {
+        topic: topic.clone(),
+        secret: "0123456789abcdef0123456789abcdef".to_owned(),
+    };
+    pair.ours.ask(&join).await?;
+    pair.wait_until_neighbours().await?;
+
+    // The name now means the private topic. Had its post gone to the stock node, it would have arrived first.
+    let public = format!("id:{}", TopicKeys::public(topic.parse()?).id);
+    post(&mut pair.ours, &topic, "a marked private post").await?;
+    post(&mut pair.ours, &public, "a marked public post").await?;
+    let has = |line: &Value, words: &str| {
+        let received = line["hex"].as_str();
+        received.is_some_and(|received| received.contains(&hex::encode(words)))
+    };
+    let is_marked = |line: &Value| has(line, "a marked");
+    let first = pair.stock.wait_for(stock_deadline(), is_marked).await?;
+    assert!(has(&first, "a marked public post"), "{first}");
+    let peers = pair.ours.ask(&script::Request::Peers { topic }).await?;
+    assert_eq!(peers, Value::Array(Vec::new()));
     pair.end().await
 }

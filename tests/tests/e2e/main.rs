@@ -24,6 +24,7 @@ mod processes;
 mod reconnect;
 mod rendezvous;
 mod replay;
+mod shared_secret;
 mod simulated;
 mod sources;
 mod stolen;

@@ -15,7 +15,7 @@ use std::{
 
 use anyhow::{Context as _, anyhow, bail};
 use kukuri_application::{testing::deadline, views::TopicEvent};
-use kukuri_domain::{EntryValue, TopicKeys, TopicName, peer::PeerSpec, roster::Ticket};
+use kukuri_domain::{EntryValue, TopicKeys, TopicName, TopicRef, peer::PeerSpec, roster::Ticket};
 use kukuri_infra_iroh::{NetworkConfig, NetworkMode};
 use kukuri_node::{Client, TopicEvents, client::EntryWrite};
 use serde::{Deserialize, Serialize};
@@ -129,6 +129,13 @@ pub enum Request {
         /// The topic's name.
         topic: String,
     },
+    /// Join a private topic by its name and a shared secret. From then on, the name means that topic.
+    JoinWithSecret {
+        /// The topic's name.
+        topic: String,
+        /// The secret.
+        secret: String,
+    },
     /// Join the topics of a kept profile again.
     JoinNoted,
     /// Found a private topic.
@@ -150,7 +157,7 @@ pub enum Request {
     },
     /// Post.
     Post {
-        /// The topic's name.
+        /// The topic's name, or `id:` and its id.
         topic: String,
         /// The text.
         text: String,
@@ -258,6 +265,12 @@ async fn obey(
             listen(client, topic, output, tasks).await?;
             Value::Null
         }
+        Request::JoinWithSecret { topic, secret } => {
+            let topic: TopicName = topic.parse()?;
+            client.join_with_secret(&topic, &secret).await?;
+            listen(client, topic, output, tasks).await?;
+            Value::Null
+        }
         Request::JoinNoted => {
             node.join_noted_topics().await?;
             Value::Null
@@ -285,7 +298,7 @@ async fn obey(
             Value::Null
         }
         Request::Post { topic, text } => {
-            let posted = client.post(&topic.parse::<TopicName>()?, &text).await?;
+            let posted = client.post(topic.parse::<TopicRef>()?, &text).await?;
             json!({"id": posted.event.id().to_string()})
         }
         Request::Posts { topic } => {

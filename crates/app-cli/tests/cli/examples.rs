@@ -83,8 +83,9 @@ const NOT_HERE: [(&str, &str); 37] = [
 const DEFAULT_PROFILE: &str = ".local/share/kukuri/default";
 
 /// What a user has before they read the page.
-const FILES: [(&str, &str); 7] = [
+const FILES: [(&str, &str); 8] = [
     ("sensor.log", "21.5\n"),
+    ("lab.secret", "0123456789abcdef0123456789abcdef\n"),
     ("lines.txt", "one\ntwo\n"),
     ("logo.png", "\u{1}\u{2}"),
     ("motd.txt", "Maintenance on Sunday.\nBring cables.\n"),

@@ -69,6 +69,7 @@ mod samples;
 mod scripts;
 #[cfg(target_os = "linux")]
 mod secrets;
+mod shared_secret;
 #[cfg(unix)]
 mod shell;
 #[cfg(unix)]

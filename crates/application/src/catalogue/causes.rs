@@ -275,6 +275,8 @@ causes! {
     ClocksDiffer = "clocks_differ",
     /// The clock of a member is wrong.
     ClockOfMember = "clock_of_member",
+    /// This device has joined by a shared secret, and has never met anybody. The name or the secret may be mistyped.
+    NobodyWithSecret = "nobody_with_secret",
     /// No member has answered since this device was restored from a backup, or joined with an owner key from a file.
     Unanswered = "unanswered",
     /// A private topic has other members, and none of them is online.
@@ -298,6 +300,7 @@ impl Cause {
                 | Cause::NameOrClock
                 | Cause::TimeLimit
                 | Cause::Multicast
+                | Cause::NobodyWithSecret
                 | Cause::Unanswered
                 | Cause::MembersOffline
                 | Cause::NobodyElse

@@ -14,6 +14,7 @@ pub(super) mod owner_key_files;
 pub(super) mod pending_deletions;
 pub(super) mod post_feed;
 pub(super) mod receipts;
+mod shared_secret;
 
 use std::ops::ControlFlow;
 
@@ -203,8 +204,9 @@ pub(super) async fn preview_ticket(client: &Client, text: &str) -> Result<Ticket
 pub(super) async fn owned_topics(client: &Client) -> Result<Vec<OwnedTopicView>, Failure> {
     let mut owned = Vec::new();
     for view in client.topics().await? {
-        // Skip public topics, and direct messages, whose owner has nothing to administer.
-        if view.standing.is_none() || view.talk.is_some() {
+        // Skip public topics, and direct messages, whose owner has nothing to administer. An owner key that follows
+        // from a shared secret needs no safekeeping.
+        if view.standing.is_none() || view.talk.is_some() || view.has_shared_secret {
             continue;
         }
         let topic = TopicRef::IdPrefix(view.id.to_string());

@@ -10,6 +10,7 @@ mod in_step;
 mod late;
 mod reads;
 mod resending;
+mod shared_secret;
 mod timer;
 
 use std::time::Duration;

@@ -398,7 +398,6 @@ impl GroupActor {
         }
         self.topic = handle;
         self.drive(Input::Start);
-        self.calls.read_soon();
         // Run until cancelled. After `EndWhenTold`, also stop once everything is stored and a member has received it.
         while !self.ends_when_told || self.is_storing || self.membership.is_telling() {
             let wakes_at = self.wakes_at;

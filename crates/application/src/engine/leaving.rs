@@ -43,10 +43,14 @@ impl Engine {
             members.partition(|member| member.author.pubkey == ports.identity.author());
         let is_admin = |member: &MemberView| member.role != Role::Member;
         let has_owner_key = roster.has_owner_key;
+        let is_owner = has_owner_key || own.iter().any(|member| member.role == Role::Owner);
+        let is_last_admin = own.iter().any(is_admin) && !others.iter().any(is_admin);
+        // The others lose nothing with an owner whom a shared secret can replace.
+        let is_missed = !roster.has_shared_secret();
         Ok(LeavePreview {
-            is_owner: has_owner_key || own.iter().any(|member| member.role == Role::Owner),
+            is_owner: is_owner && is_missed,
             has_owner_key,
-            is_last_admin: own.iter().any(is_admin) && !others.iter().any(is_admin),
+            is_last_admin: is_last_admin && is_missed,
             others: u32::try_from(others.len()).unwrap_or(u32::MAX),
         })
     }

@@ -40,7 +40,8 @@ struct Keys<'a> {
     /// The people who have entered by the owner key.
     owners: BTreeSet<AuthorId>,
     /// The `Admin` statement that named the founder, with the founder's member key. `None` if the owner key was used to
-    /// enter more than once, because the founder's entry cannot be told from the others.
+    /// enter more than once, because the founder's entry cannot be told from the others. A topic with a shared secret has
+    /// no founder.
     founding: Option<(EventId, SignerKey)>,
     /// The statements that have no effect, for example because their signer had no right to make them.
     void: BTreeSet<EventId>,
@@ -98,7 +99,9 @@ impl<'a> Keys<'a> {
             .filter_map(|(_, key)| keys.people.get(&SignerKey(key.0)));
         let people = Vec::from_iter(people.copied());
         keys.owners = people.iter().map(|(person, _)| *person).collect();
-        if let [(naming, key)] = entries[..] {
+        if let [(naming, key)] = entries[..]
+            && !roster.has_shared_secret()
+        {
             keys.founding = Some((naming.id(), SignerKey(key.0)));
         }
         // The owner key can only be attributed to a person if just one person has entered with it.
@@ -428,7 +431,9 @@ pub fn log(roster: &Roster) -> LogView {
             what,
         }
     };
-    let mut log: Vec<LogEntryView> = keys.statements().map(entry).collect();
+    // Nobody has founded a topic with a shared secret, and its first statement states no real time.
+    let skipped = usize::from(roster.has_shared_secret());
+    let mut log: Vec<LogEntryView> = keys.statements().skip(skipped).map(entry).collect();
     // Sort by the time of writing, not by the order in which statements arrived.
     log.sort_by_key(|entry| entry.at);
     LogView { log }

@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use kukuri_domain::{
     AuthorId, DeviceId, EventId, PeerId, SignedEvent, UnixMs,
-    roster::{Act, KeyRequest, Log, MemberKey, State, Statement},
+    roster::{Act, KeyRequest, Log, MemberKey, SHARED_SECRET_FOUNDED_AT, State, Statement},
 };
 use kukuri_protocol::membership::{Me, Membership, Witnessed};
 
@@ -216,6 +216,12 @@ impl Roster {
     /// Whether this device is not a member, and does not wait to be let in either.
     pub fn is_out(&self) -> bool {
         !self.is_in && self.standing != Standing::Waiting
+    }
+
+    /// Whether the topic's owner key follows from its name and a shared secret, so that whoever has those can enter.
+    pub fn has_shared_secret(&self) -> bool {
+        let found = self.log.as_ref().and_then(|log| log.statements().next());
+        found.and_then(|found| self.written_at.get(&found.id())) == Some(&SHARED_SECRET_FOUNDED_AT)
     }
 
     /// Whether anybody other than `person` has a device in the topic.

@@ -159,7 +159,9 @@ impl Stored {
                 .find_titles(&topic, talk.as_ref(), founder.is_some(), &names)
                 .await?;
             let title = chosen.unwrap_or_else(|| original.clone());
+            let founding = self.founded_names.get(topic.id);
             let details = TopicDetails {
+                has_shared_secret: founding.is_some_and(|founding| founding.has_shared_secret),
                 talk,
                 founder,
                 moves,

@@ -44,6 +44,7 @@ pub(crate) struct Activity {
 /// engine builds by itself, as it does for the request that explains a topic's connections.
 #[derive(Default)]
 pub(crate) struct TopicDetails {
+    pub has_shared_secret: bool,
     pub talk: Option<TalkView>,
     pub founder: Option<AuthorView>,
     pub moves: MoveDetails,
@@ -86,6 +87,7 @@ impl TopicView {
             epoch: topic.epoch,
             standing: topic.standing,
             limits: topic.limits,
+            has_shared_secret: details.has_shared_secret,
             talk: details.talk,
             founder: details.founder,
             replaced: details.moves.replaced,

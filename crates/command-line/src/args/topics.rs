@@ -50,6 +50,7 @@ pub enum TopicCommand {
         "Join a topic; you stay a member until you leave it",
         "トピックに参加する。退出するまで参加は続く",
     ))]
+    #[command(after_help = JOIN_EXAMPLES)]
     Join {
         #[arg(help = pick(
             "Name of the topic, with or without #, or a link to it (kukuri:topic/...)",
@@ -69,6 +70,12 @@ pub enum TopicCommand {
         ))]
         #[arg(long)]
         yes: bool,
+        #[arg(help = pick(
+            "Join the private topic that has this name and the shared secret in this file",
+            "この名前と、このファイルの共有シークレットで決まる非公開トピックに参加する",
+        ))]
+        #[arg(long, value_name = "FILE", conflicts_with = "public")]
+        secret_file: Option<PathBuf>,
     },
     #[command(about = pick(
         "Print a link to a public topic, or to one of its messages",
@@ -554,6 +561,21 @@ pub(super) const TOPIC_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
     "kukuri topic create family",
     "kukuri topic members family",
 ])]);
+
+const JOIN_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "With --secret-file, every machine runs the same command, and nobody has to be online. The secret must\n\
+         be random, and have 32 to 1,024 printable ASCII characters; 'openssl rand -hex 32' prints one. Whoever\n\
+         has it is an owner, and cannot be shut out. If you need that, use 'kukuri topic create' and invites.",
+        "--secret-file では、どのマシンでも同じコマンドを実行する。ほかのマシンがオンラインでなくてもよい。シークレットは\n\
+         ランダムな、印字できる ASCII 文字 32〜1,024 文字にする。openssl rand -hex 32 で作れる。\n\
+         持っていれば誰でも所有者になり、締め出せない。締め出す必要があるなら、kukuri topic create と招待を使う。",
+    ),
+    Examples(&[
+        "kukuri topic join lobby",
+        "kukuri topic join lab --secret-file lab.secret",
+    ]),
+]);
 
 const LINK_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(

@@ -370,8 +370,8 @@ pub(super) async fn members(args: &ProfileArgs, name: &str) -> Result<(), Failur
         for dispute in checklist.disputes.iter().filter(|dispute| dispute.topic_id == view.id) {
             console.remark(&render::dispute(dispute));
         }
-        // Everybody else has no such key, and two people need no admin.
-        if view.talk.is_none() && view.standing != Some(Standing::Left) && client.owner_key(topic).await.is_ok() {
+        // Everybody else has no such key, two people need no admin, and a shared secret gives the key again.
+        if view.talk.is_none() && !view.has_shared_secret && view.standing != Some(Standing::Left) && client.owner_key(topic).await.is_ok() {
             let is_backed_up = automatic::is_on(&place_of(args)?);
             for advice in render.advice_for_owner(&view.name, &members.members, is_backed_up) {
                 console.remark(&advice);
@@ -403,7 +403,7 @@ pub(super) async fn remove(args: &ProfileArgs, options: &RemoveArgs) -> Result<(
     with_topic(args, &options.topic, async |access, console, topic| {
         let client = access.client();
         // The members of a topic that was left can be read, but not removed.
-        client.topic(topic).await?;
+        let has_shared_secret = client.topic(topic).await?.has_shared_secret;
         let view = client.members(topic).await?;
         let people = view.members.into_iter().map(|member| member.author);
         let person = person_among(client, people.chain(view.left), topic, &options.person)?;
@@ -416,6 +416,13 @@ pub(super) async fn remove(args: &ProfileArgs, options: &RemoveArgs) -> Result<(
             }
         };
         let who = shown(&person);
+        if has_shared_secret {
+            console.warn(&say!(
+                "{who} can come back at any time with the shared secret. To shut a machine out, make the others leave and join with a new secret",
+                "{who} は共有シークレットを使っていつでも戻れます。締め出すには、ほかのマシンで退出し、新しいシークレットで参加し直してください",
+                who = who
+            ));
+        }
         if !options.yes {
             if !has_terminal() {
                 let message = words!(

@@ -6,13 +6,15 @@ pub mod links;
 mod mailbox;
 mod timer;
 
+use std::path::Path;
+
 use kukuri_domain::{TopicKeys, TopicName, TopicRef, topic::Visibility};
 use kukuri_node::{Client, Failure};
 use kukuri_terminal::{console::Console, language::say, render};
 use kukuri_wiring::Need;
 use serde_json::json;
 
-use super::{community, files::photos, members, talks, with_client};
+use super::{community, files::photos, members, talks, with_client, with_node};
 use crate::args::{AcceptArgs, AdminCommand, InvitesCommand, ProfileArgs, TopicCommand};
 
 /// Runs the command.
@@ -26,7 +28,14 @@ pub async fn run(args: &ProfileArgs, command: &TopicCommand) -> Result<(), Failu
             tracker: true,
         } => show_tracker(args, topic),
         TopicCommand::Show { topic, .. } => show(args, topic).await,
-        TopicCommand::Join { topic, public, yes } => join(args, topic, *public, *yes).await,
+        TopicCommand::Join {
+            topic,
+            secret_file: Some(file),
+            ..
+        } => join_with_secret(args, topic, file).await,
+        TopicCommand::Join {
+            topic, public, yes, ..
+        } => join(args, topic, *public, *yes).await,
         TopicCommand::Link { topic, post, qr } => {
             links::link(args, topic, post.as_deref(), *qr).await
         }
@@ -169,6 +178,18 @@ async fn join(args: &ProfileArgs, topic: &str, is_public: bool, yes: bool) -> Re
         }
         // A node of our own ends with this command.
         let has_node = client.has_node() && access.own_node().is_none();
+        console.answer(&view, |view| render::joined(view, has_node))
+    })
+    .await
+}
+
+/// `kukuri topic join --secret-file`
+async fn join_with_secret(args: &ProfileArgs, name: &str, file: &Path) -> Result<(), Failure> {
+    let name: TopicName = name.parse()?;
+    let secret = members::secrets::read_shared_secret(Console::of_process(args.json), file)?;
+    with_node(args, async |access, console| {
+        let view = access.client().join_with_secret(&name, &secret).await?;
+        let has_node = access.own_node().is_none();
         console.answer(&view, |view| render::joined(view, has_node))
     })
     .await

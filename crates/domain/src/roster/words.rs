@@ -40,16 +40,21 @@ impl SafetyWords {
     /// The words of an invite. This takes tens of milliseconds on purpose.
     pub fn of(group: GroupId, invite: InviteKey) -> Self {
         let mut hash = [0; 8];
-        let params = Params::new(MEMORY_KIB, PASSES, 1, Some(hash.len()));
-        let params = params.expect("the numbers are within the limits of Argon2");
-        Argon2::new(Algorithm::Argon2id, Version::V0x13, params)
-            .hash_password_into(&[group.0, invite.0].concat(), SALT, &mut hash)
-            .expect("the lengths are within the limits of Argon2");
+        hash_slowly(&[group.0, invite.0].concat(), SALT, &mut hash);
         let bits = u64::from_be_bytes(hash);
         Self(std::array::from_fn(|n| {
             safety_word(bits.rotate_left(WORD_BITS * (n as u32 + 1)))
         }))
     }
+}
+
+/// Fills `hash` with Argon2id of `input`. Shared secrets use it too, so its costs must never change.
+pub(super) fn hash_slowly(input: &[u8], salt: &[u8], hash: &mut [u8]) {
+    let params = Params::new(MEMORY_KIB, PASSES, 1, Some(hash.len()));
+    let params = params.expect("the numbers are within the limits of Argon2");
+    Argon2::new(Algorithm::Argon2id, Version::V0x13, params)
+        .hash_password_into(input, salt, hash)
+        .expect("the lengths are within the limits of Argon2");
 }
 
 /// Safety words as somebody typed them. Case, the width of letters and what stands between words do not count.

@@ -46,6 +46,8 @@ pub mod label {
     pub const CALL: &str = "kukuri v1 call";
     /// Tweak from a device key to its address in a mailbox, from the group id and that key.
     pub const MAILBOX_ADDRESS: &str = "kukuri v1 mailbox address";
+    /// Salt of the owner key that a shared secret gives, from the topic's name.
+    pub const SHARED_SECRET: &str = "kukuri v1 shared secret";
 }
 
 macro_rules! secret_bytes {

@@ -12,6 +12,7 @@ use kukuri_domain::{
     directory::{Directory, Seen, Slot, SlotKeys},
     event::Draft,
     presence::{Side, hello_proof, mdns_tag, meet_tag},
+    roster::OwnerKey,
     topic::{GroupId, label},
     wire::{
         GossipFrame, Hello, MeetFrame, RefuseReason, SetSummary, SyncFrame, Welcome, WireEvent,
@@ -73,6 +74,16 @@ fn topic_vectors(vectors: &mut Vectors) {
     put("directory_key", rendezvous.directory_key.expose());
     put("presence_key", rendezvous.presence_key.expose());
     circle_vectors(vectors);
+}
+
+/// The id of the topic `lab` with a shared secret. The line end of the secret's file must not change it.
+fn shared_secret_vectors(vectors: &mut Vectors) {
+    for (what, end) in [("bare", ""), ("crlf", "\r\n"), ("lf", "\n")] {
+        let text = format!("0123456789abcdef0123456789abcdef{end}");
+        let key = OwnerKey::of_secret(&keys("lab").name, &text).expect("a shared secret");
+        let id = key.group.local_id();
+        put(vectors, format!("shared_secret/{what}/id"), id.0);
+    }
 }
 
 /// The id of a circle topic, and the ids of a page and a label in it, which cover their tags.
@@ -329,6 +340,7 @@ fn write_golden(vectors: &Vectors) {
 fn bytes_on_the_network_hold_still() {
     let mut vectors = Vectors::new();
     topic_vectors(&mut vectors);
+    shared_secret_vectors(&mut vectors);
     directory_vectors(&mut vectors);
     presence_vectors(&mut vectors);
     event_vectors(&mut vectors);

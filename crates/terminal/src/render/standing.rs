@@ -49,6 +49,15 @@ pub fn topic_intro(topic: &TopicView) -> String {
         });
         return format!("{}  {meaning}", topic.name);
     }
+    if topic.has_shared_secret {
+        // Machines compare these digits to find a mistyped secret.
+        return say!(
+            "#{topic} ({id})  private topic: whoever has the secret can join, as an owner",
+            "#{topic} ({id})  非公開トピック: シークレットを持っていれば誰でも所有者として参加できます",
+            topic = topic.name,
+            id = topic.id.short()
+        );
+    }
     let meaning = match topic.visibility {
         Visibility::Public => say!(
             "public topic: anyone who knows the name can join, members see each other's addresses",

@@ -433,6 +433,7 @@ pub(crate) fn topic() -> TopicView {
         id: keys.id,
         visibility: keys.visibility,
         epoch: Epoch(0),
+        has_shared_secret: false,
         standing: None,
         talk: None,
         founder: None,

@@ -441,6 +441,7 @@ fn topic(state: Option<ConnectionState>) -> TopicView {
             Visibility::Private
         },
         epoch: Epoch(1),
+        has_shared_secret: false,
         standing: None,
         talk: None,
         founder: None,

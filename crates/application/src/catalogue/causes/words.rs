@@ -261,6 +261,10 @@ impl Cause {
                 "a member lost a device, and their other one does not know you",
                 "メンバーがデバイスをなくし、その人の別のデバイスはあなたを知りません"
             ),
+            Cause::NobodyWithSecret => words!(
+                "no other machine with this name and this secret has been found yet",
+                "この名前とシークレットを持つほかのマシンは、まだ見つかっていません"
+            ),
             Cause::Unanswered => words!(
                 "no member has answered since this device was restored",
                 "このデバイスを復元してから、まだどのメンバーも応答していません"
@@ -515,6 +519,10 @@ impl Cause {
                 "leave kukuri running; if this lasts, ask for a new invite",
                 "kukuri を動かしておいてください。この状態が続くときは、新しい招待を頼んでください"
             ),
+            Cause::NobodyWithSecret => words!(
+                "if the secret is mistyped, leave the topic and join again. To find out, compare the eight digits beside its name with those on another machine",
+                "シークレットが間違っていれば、退出して参加し直してください。確かめるには、トピック名の横の 8 桁をほかのマシンと比べてください"
+            ),
             Cause::Unanswered => words!(
                 "leave kukuri running: members who are online answer within half an hour. If none does, ask them to update kukuri, or get together again with a new invite",
                 "kukuri を動かしておいてください。オンラインのメンバーは 30 分以内に応答します。応答がなければ、kukuri を更新してもらうか、新しい招待でつながり直してください"
@@ -542,6 +550,7 @@ impl Cause {
             Cause::DatedAhead => run("kukuri sync --resend"),
             Cause::WebApp => run("kukuri web site DIR"),
             Cause::LostDevice => run("kukuri device list"),
+            Cause::NobodyWithSecret => run("kukuri topic show TOPIC"),
             Cause::MembersOffline => run("kukuri topic mailbox TOPIC"),
             Cause::Removed
             | Cause::InviteEnded

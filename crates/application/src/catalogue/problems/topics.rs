@@ -2,7 +2,10 @@
 //!
 //! The parent module explains the form of a row.
 
-use kukuri_domain::{TopicName, TopicRef, limits::TOPIC_NAME_CHARS_MAX};
+use kukuri_domain::{
+    TopicName, TopicRef,
+    limits::{SHARED_SECRET_CHARS_MAX, SHARED_SECRET_CHARS_MIN, TOPIC_NAME_CHARS_MAX},
+};
 
 use super::{MemberRemedy, MisplacedSecret, TalkRemedy};
 
@@ -82,6 +85,18 @@ problems! {
             "you have another private topic #{name}",
             "#{name} という非公開トピックがすでにあります",
             remedy = TopicRemedy::ChooseAnotherName;
+        InvalidSharedSecret => Usage,
+            "a shared secret is one line of {SHARED_SECRET_CHARS_MIN} to {SHARED_SECRET_CHARS_MAX} printable ASCII characters",
+            "共有シークレットは、印字できる ASCII 文字 {SHARED_SECRET_CHARS_MIN}〜{SHARED_SECRET_CHARS_MAX} 文字の 1 行にしてください",
+            remedy = TopicRemedy::MakeSharedSecret;
+        NotSharedSecret { found: MisplacedSecret } => Usage,
+            "this is {found}, not a shared secret",
+            "これは{found}で、共有シークレットではありません",
+            remedy = MemberRemedy::for_secret(*found);
+        NameOfOtherTopic { name: TopicName } => Refused,
+            "your #{name} is a private topic that does not have this secret; nothing was joined",
+            "あなたの #{name} は、このシークレットのものとは別の非公開トピックのため、参加しませんでした",
+            remedy = TopicRemedy::LeaveOrRename { topic: name.clone() };
         NotPrivate { topic: TopicName } => NotPrivate,
             "#{topic} is a public topic: everybody who knows its name is in",
             "#{topic} は公開トピックで、名前を知っている人は誰でも参加できます",
@@ -111,6 +126,12 @@ remedies! {
             "you left it, and its owner key can bring you back",
             "退出済みです。所有者の鍵で戻れます";
         ChooseAnotherName => "choose another name", "別の名前を選んでください";
+        MakeSharedSecret =>
+            "make a random one, and give the same file to every machine",
+            "ランダムなものを作り、すべてのマシンに同じファイルを置いてください";
+        LeaveOrRename { topic: TopicName } =>
+            "check the secret; if it is right, rename or leave that topic first",
+            "シークレットを確かめてください。正しければ、先にそのトピックの名前を変えるか、退出してください";
         CreatePrivateTopic => "make a private one", "非公開トピックを作ってください";
         CreateAnotherTopic => "make another topic", "別のトピックを作ってください";
         CreateTopicAlone => "make the topic alone", "誰も招待せずにトピックを作ってください";

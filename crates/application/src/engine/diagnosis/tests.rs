@@ -19,6 +19,7 @@ pub(crate) fn alone() -> ExplainView {
         id: keys.id,
         visibility: keys.visibility,
         epoch: keys.epoch,
+        has_shared_secret: false,
         standing: None,
         talk: None,
         founder: None,

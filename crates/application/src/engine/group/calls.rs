@@ -31,8 +31,8 @@ use tracing::{Instrument as _, error_span};
 use super::rendezvous::{STEP_TIMEOUT_MS, within_limit};
 use crate::ports::{Clock, PeerSource, Priority, Query, SourceError};
 
-/// Pauses in seconds between the readings after the topic has started or has lost its last neighbour. The readings then
-/// come 10, 30, 60 and 90 s after the first.
+/// Pauses in seconds between the readings after the topic has started, was joined, or has lost its last neighbour. The
+/// readings then come 10, 30, 60 and 90 s after the first.
 const BURST_PAUSES_SECS: &[u64] = &[10, 20, 30, 30];
 
 /// Pauses in seconds between the readings after a neighbour has connected that the membership log does not name. The
@@ -177,6 +177,8 @@ impl Calls {
     }
 
     /// Starts a reading task for each source, the regular schedule, and the publishing of this device's call.
+    ///
+    /// It also reads at once. A machine that has just joined by a shared secret knows no member but by their calls.
     fn open(&mut self, keys: TopicKeys) {
         let board = Board {
             keys: Arc::new(keys),
@@ -192,6 +194,7 @@ impl Calls {
         self.spawn(board.clone().take_turns(schedule, due));
         self.board = Some(board);
         self.publish(self.own);
+        self.read_soon();
     }
 
     fn spawn(&mut self, task: impl Future<Output = ()> + Send + 'static) -> AbortHandle {

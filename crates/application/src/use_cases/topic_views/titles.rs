@@ -11,7 +11,6 @@ use kukuri_domain::{EntryKey, TopicId, TopicName, topic::Visibility};
 use crate::{
     Failure,
     engine::topic_names::{SPELLING_KEY, spelling_of},
-    ports::founded_name,
     use_cases::{
         context::Stored,
         preferences::{Named, Names},
@@ -38,7 +37,7 @@ impl Stored {
         if topic.visibility == Visibility::Private {
             // The topic may have another name on this profile than its founder gave it. That counts as a nickname.
             let founded = self.founded_names.get(topic.id);
-            let founded = founded.unwrap_or_else(|| topic.name.clone());
+            let founded = founded.map_or_else(|| topic.name.clone(), |founding| founding.name);
             let renamed = (founded != topic.name).then_some(name);
             let original = self.spell_name(topic.id, &founded).await?;
             return Ok((original, nickname.or(renamed)));
@@ -71,11 +70,8 @@ impl Stored {
             return Ok(());
         }
         for group in self.book.groups().await? {
-            let id = group.group.local_id();
-            if self.founded_names.get(id).is_none()
-                && let Some(name) = founded_name(&group)
-            {
-                self.founded_names.insert(id, name);
+            if self.founded_names.get(group.group.local_id()).is_none() {
+                self.founded_names.insert(&group);
             }
         }
         Ok(())

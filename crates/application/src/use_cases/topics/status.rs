@@ -139,9 +139,14 @@ impl Running {
             // nobody else has that secret, so waiting for the secret is not the cause.
             let found = found.filter(|it| !(is_unanswered && it.cause == Cause::NoSecretYet));
             let is_alone = matches!(&found, Some(it) if it.cause == Cause::NobodyElse);
-            let are_offline = is_alone && roster.has_others(self.stored.profile.author);
+            let has_others = roster.has_others(self.stored.profile.author);
+            let are_offline = is_alone && has_others;
+            // A mistyped shared secret gives a topic of its own, to which nobody ever comes.
+            let may_be_mistyped =
+                roster.has_shared_secret() && !has_others && (is_unanswered || is_alone);
             let of_members = [
                 (!roster.unknown_to.is_empty()).then_some(Cause::UnknownToMember),
+                may_be_mistyped.then_some(Cause::NobodyWithSecret),
                 is_unanswered.then_some(Cause::Unanswered),
                 are_offline.then_some(Cause::MembersOffline),
             ];

@@ -1,4 +1,4 @@
-//! Tickets and owner keys, which are secrets, on their way in and out of the program.
+//! Tickets, owner keys and shared secrets on their way in and out of the program.
 //!
 //! Must never take one from an argument: other programs can read those.
 
@@ -10,16 +10,17 @@ use std::{
 
 use kukuri_application::catalogue::Words;
 use kukuri_domain::{
+    limits::SHARED_SECRET_CHARS_MIN,
     roster::{OwnerKey, OwnerKeyError, PairingTicket, SecretKind, Ticket, TicketError},
     words,
 };
 use kukuri_node::{Code, Failure, home::in_home_folder};
 use kukuri_terminal::{
     asking::{has_terminal, read_pasted},
-    console::aside,
+    console::{Console, aside},
     input,
     keyboard::END_OF_INPUT,
-    language::say,
+    language::{chosen, say},
 };
 pub use kukuri_wiring::secret_file::write_new;
 use kukuri_wiring::{
@@ -34,6 +35,24 @@ pub fn new_file(out: Option<&Path>) -> Result<Option<PathBuf>, Failure> {
     let out = out.filter(|out| !user_file::is_standard_output(out));
     out.as_deref().map(check_new).transpose()?;
     Ok(out)
+}
+
+/// The text of a file with a topic's shared secret. Warns if other users can read the file.
+pub fn read_shared_secret(console: Console, path: &Path) -> Result<Zeroizing<String>, Failure> {
+    let file = in_home_folder(path);
+    refuse_as_name(&file)?;
+    // The usual error names the file. A name that is long enough may be the secret itself, given by mistake.
+    if path.as_os_str().len() >= SHARED_SECRET_CHARS_MIN && matches!(file.try_exists(), Ok(false)) {
+        let message = words!(
+            "the file of --secret-file does not exist",
+            "--secret-file のファイルがありません"
+        );
+        return Err(Failure::new(Code::NotFound, message).hint(
+            "name a file that holds the secret, and not the secret itself",
+            "シークレットそのものではなく、それが入ったファイルを指定してください",
+        ));
+    }
+    secret_file::read_secret(&file, |warning| console.warn(&chosen(warning)))
 }
 
 /// The text with a ticket, from a file, standard input or the terminal. `what` is the user's word for it.

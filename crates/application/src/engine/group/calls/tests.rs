@@ -85,8 +85,7 @@ fn start(source: Arc<dyn PeerSource>, topics: u8) -> Vec<Calls> {
 #[tokio::test(start_paused = true)]
 async fn a_member_reads_five_times_at_first_and_then_every_twenty_minutes() {
     let source = Arc::new(Recorder::default());
-    let mut topics = start(source.clone(), 1);
-    topics[0].read_soon();
+    let _topics = start(source.clone(), 1);
     sleep(50 * MINUTE).await;
     let reads = source.reads.lock().expect("nobody panicked");
     let seconds = Vec::from_iter(reads.iter().map(|(_, second)| *second));
@@ -99,7 +98,9 @@ async fn eleven_topics_take_turns_and_each_reads_within_25_minutes() {
     let source = Arc::new(Recorder::default());
     let _topics = start(source.clone(), 11);
     sleep(300 * MINUTE).await;
-    let reads = source.reads.lock().expect("nobody panicked");
+    let mut reads = source.reads.lock().expect("nobody panicked");
+    // The readings at the start take no turns.
+    reads.retain(|(_, second)| *second > 90);
     assert!(reads.windows(2).all(|two| two[1].1 - two[0].1 >= 120));
     for topic in (0..11).map(|n| keys(n).id) {
         let own = reads.iter().filter(|(id, _)| *id == topic);
@@ -136,10 +137,10 @@ async fn a_call_on_the_lan_comes_at_once_and_again_with_each_reading() {
     let _networks = [caller, reader].map(|peer| hub.network(peer));
     let mut calling = start(hub.lan(caller), 1);
     let mut reading = start(hub.lan(reader), 1);
-    sleep(MINUTE).await;
+    sleep(2 * MINUTE).await;
     let began = tokio::time::Instant::now();
     calling[0].publish(Some(own));
-    for minutes in [0, 2] {
+    for minutes in [0, 1] {
         assert_eq!(reading[0].found().await, own.call);
         assert_eq!(began.elapsed().as_secs(), minutes * 60);
     }
