@@ -47,6 +47,8 @@ pub struct Entry<'a> {
     pub value: Option<EntryValue<'a>>,
     /// From when on it counts as deleted, in the reader's clock.
     pub expires_at: Option<UnixMs>,
+    /// Whether its author only copied it into a recreated topic, and does not vouch for it.
+    pub is_copy: bool,
 }
 
 impl Entry<'_> {

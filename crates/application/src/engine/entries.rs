@@ -9,9 +9,12 @@
 //! - A write is not dated in the future by the members' time, as far as they have reported it. Members refuse a
 //!   future-dated write (`early` in the code) until its time has come, and then it would replace newer values. The one
 //!   exception is a write that has to replace a future-dated one.
+//!
+//! A write that the node derives from a copy, such as the deletion at its expiry, is marked as a copy too. Otherwise
+//! readers would take it for the user's own word (ADR 0107).
 
 use kukuri_domain::{
-    Attachment, EntryKey, EntryValue, EventId, EventRef, Hlc, SignedEvent, UnixMs,
+    Attachment, EntryKey, EntryValue, EventId, EventRef, Hlc, SignedEvent, TopicId, UnixMs,
     event::{Draft, Verifier},
     limits::EVENT_FUTURE_MS_MAX,
 };
@@ -179,15 +182,25 @@ impl TopicHandle {
 
     /// Copies writes from another topic into this one, signed by the user but with their original timestamps. So a copy
     /// loses against whatever was written here since. A value that has expired becomes a deletion.
-    pub(crate) async fn copy_entries(&self, writes: &[SignedEvent]) -> Result<(), PostError> {
+    ///
+    /// The user vouches only for what they wrote on this device. Anything else is marked as a copy, even if it has
+    /// their name, because a thief can sign with that.
+    pub(crate) async fn copy_entries(
+        &self,
+        from: TopicId,
+        writes: &[SignedEvent],
+    ) -> Result<(), PostError> {
         let _one_at_a_time = self.entry_writing.lock().await;
         let now = self.ports.clock.now().unix;
+        let ids = writes.iter().map(SignedEvent::id).collect();
+        let written_here = self.ports.store.written_here(from, ids).await?;
         let copy = |write: &SignedEvent| {
             let entry = write.entry()?;
             let tag = self.keys.tag();
             let clock = entry.rank.clock;
+            let is_copy = entry.is_copy || !written_here.contains(&write.id());
             if !entry.is_live(now) {
-                return Some(Draft::entry(tag, &entry.key, None, clock, None));
+                return Some(Draft::entry(tag, &entry.key, None, clock, None).copied(is_copy));
             }
             let draft = Draft::entry(
                 tag,
@@ -196,7 +209,7 @@ impl TopicHandle {
                 clock,
                 entry.expires_at,
             );
-            Some(draft.holding(write.files().first()))
+            Some(draft.holding(write.files().first()).copied(is_copy))
         };
         let drafts = writes.iter().filter_map(copy).collect();
         self.publish_writes(drafts).await.map(drop)
@@ -226,7 +239,8 @@ impl TopicHandle {
                 let entry = write.entry()?;
                 let clock = Hlc::after(entry.rank.clock, UnixMs(0));
                 let tag = self.keys.tag();
-                Some(Draft::entry(tag, &entry.key, None, clock, entry.expires_at))
+                let draft = Draft::entry(tag, &entry.key, None, clock, entry.expires_at);
+                Some(draft.copied(entry.is_copy))
             };
             let drafts: Vec<Draft> = expired.iter().filter_map(delete).collect();
             let deleted = self.publish_writes(drafts).await?.len();
@@ -279,9 +293,8 @@ impl TopicHandle {
         let tag = self.keys.tag();
         let expires_at = value.expires_at;
         let draft = Draft::entry(tag, &value.key, value.value.as_ref(), clock, expires_at);
-        self.publish(draft.holding(own.event.files().first()))
-            .await
-            .map(drop)
+        let draft = draft.holding(own.event.files().first());
+        self.publish(draft.copied(value.is_copy)).await.map(drop)
     }
 
     /// Removes from the store the user's writes that members would refuse as future-dated. Those that were still the
@@ -329,7 +342,8 @@ impl TopicHandle {
             let tag = self.keys.tag();
             let value = entry.value.as_ref();
             let draft = Draft::entry(tag, &entry.key, value, clock, expires_at);
-            self.publish(draft.holding(event.files().first())).await?;
+            let draft = draft.holding(event.files().first());
+            self.publish(draft.copied(entry.is_copy)).await?;
         }
         Ok(members)
     }

@@ -65,6 +65,10 @@ pub struct EntryView {
     pub state: PostState,
     /// Whether it is the current value, was replaced, or leaves the key empty.
     pub outcome: Outcome,
+    /// Whether its author only copied it when the topic was recreated, and does not vouch for it. Absent if not.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_copy: bool,
 }
 
 impl EntryView {
@@ -107,6 +111,7 @@ impl EntryView {
             received_at: stored.received_at,
             state: stored.state,
             outcome,
+            is_copy: entry.is_copy,
             key: entry.key,
         })
     }

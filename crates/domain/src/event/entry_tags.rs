@@ -22,6 +22,9 @@ const BASE64: &str = "base64";
 /// Tag, without a value, of a write that deletes.
 const DELETED_TAG: &str = "deleted";
 
+/// Tag, without a value, of a write that its author only copied from another topic.
+const COPIED_TAG: &str = "copied";
+
 impl Draft {
     /// A write to an entry (kind 30078): a value, or `None` to delete the key. With `expires_at`
     /// it counts as deleted from the next full second on.
@@ -49,6 +52,15 @@ impl Draft {
         }
         draft.protected()
     }
+
+    /// Marks this write to an entry as a copy, if `is_copy`; see [`Entry::is_copy`].
+    #[must_use]
+    pub fn copied(mut self, is_copy: bool) -> Self {
+        if is_copy {
+            self.tags.push(vec![COPIED_TAG.to_owned()]);
+        }
+        self
+    }
 }
 
 /// The write that an event is, if it is one.
@@ -75,6 +87,8 @@ pub(super) fn read(event: &nostr::event::Event, order: EventOrder) -> Option<Ent
         },
         value,
         expires_at: expiration(event),
+        // Older programs ignore this tag, so no form of it may decide whether the event is a write.
+        is_copy: event.tags.iter().any(|tag| tag.as_slice()[0] == COPIED_TAG),
     })
 }
 

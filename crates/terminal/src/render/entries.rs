@@ -351,6 +351,7 @@ mod tests {
             received_at: NOW,
             state: PostState::default(),
             outcome: Outcome::Won,
+            is_copy: false,
         }
     }
 

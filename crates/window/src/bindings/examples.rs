@@ -831,6 +831,7 @@ fn writes() -> Vec<EntryView> {
         received_at: AT,
         state: PostState::default(),
         outcome,
+        is_copy: value_base64.is_some(),
     };
     vec![
         write(Some("indigo"), None, Outcome::Won),

@@ -35,6 +35,20 @@ async fn held(node: &TestNode, topic: &TopicHandle) -> (String, usize) {
     (text, writes.len())
 }
 
+/// Writes a value that is marked as a copy, with the time of this node.
+async fn put_copy(node: &TestNode, topic: &TopicHandle, text: &str) {
+    let clock = Hlc::after(Hlc::default(), node.clock.now().unix);
+    let draft = Draft::entry(&lobby(), &key(), Some(&value(text)), clock, None);
+    topic.publish(draft.copied(true)).await.expect("writes");
+}
+
+/// Whether the winning write is marked as a copy.
+async fn holds_copy(node: &TestNode, topic: &TopicHandle) -> bool {
+    let writes = node.store.entry_writes(topic.keys().id, key(), 1).await;
+    let writes = writes.expect("reads");
+    writes[0].event.entry().expect("a write").is_copy
+}
+
 /// Waits until both hold the same value.
 async fn until_both_hold(
     expected: &str,
@@ -145,7 +159,25 @@ async fn a_node_whose_clock_is_ahead_writes_what_members_take() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_was_written_since_is_upheld_against_an_earlier_program() {
+async fn a_copy_from_a_clock_that_was_ahead_is_written_again_as_a_copy() {
+    let hub = Hub::new();
+    let a = node(&hub, 1, vec![]);
+    let b = node(&hub, 2, vec![]);
+    a.clock.set_ahead_ms(HOUR_MS);
+    hub.set_clock_skew_ms(a.id, HOUR_MS);
+    let at_a = a.engine.join(lobby()).await.expect("joins");
+    let at_b = b.engine.join(lobby()).await.expect("joins");
+    put_copy(&a, &at_a, "ahead").await;
+    hub.link(at_a.keys().swarm, a.id, b.id);
+    until_both_hold("ahead", (&a, &at_a), (&b, &at_b)).await;
+    assert!(holds_copy(&b, &at_b).await);
+}
+
+#[rstest::rstest]
+#[tokio::test(start_paused = true)]
+async fn what_was_written_since_is_upheld_against_an_earlier_program(
+    #[values(false, true)] is_copy: bool,
+) {
     let hub = Hub::new();
     let b = node(&hub, 2, vec![]);
     let at_b = b.engine.join(lobby()).await.expect("joins");
@@ -161,11 +193,16 @@ async fn what_was_written_since_is_upheld_against_an_earlier_program() {
     send();
     sleep(Duration::from_secs(1)).await;
     assert_eq!(held(&b, &at_b).await.1, 0, "its time has not come");
-    put(&at_b, "since").await;
+    if is_copy {
+        put_copy(&b, &at_b, "since").await;
+    } else {
+        put(&at_b, "since").await;
+    }
     sleep(Duration::from_millis(HOUR_MS as u64)).await;
     send();
     sleep(Duration::from_secs(1)).await;
     assert_eq!(held(&b, &at_b).await, ("since".to_owned(), 3));
+    assert_eq!(holds_copy(&b, &at_b).await, is_copy);
 }
 
 #[tokio::test(start_paused = true)]

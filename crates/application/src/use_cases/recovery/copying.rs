@@ -118,7 +118,7 @@ impl Recovery {
                 files.library().share(from, new_id).await?;
             }
         }
-        Ok(new.copy_entries(&writes).await?)
+        Ok(new.copy_entries(old, &writes).await?)
     }
 
     /// Returns those of the writes for whose key the new topic has no write with an equal or later logical timestamp.

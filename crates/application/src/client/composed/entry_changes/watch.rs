@@ -80,6 +80,7 @@ impl EntryPosition {
             received_at: now,
             state: PostState::default(),
             outcome: Outcome::Deleted,
+            is_copy: false,
         }
     }
 
@@ -285,6 +286,7 @@ mod tests {
             received_at: UnixMs(ms),
             state: PostState::default(),
             outcome,
+            is_copy: false,
         }
     }
 
