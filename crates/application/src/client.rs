@@ -43,6 +43,7 @@ pub use self::{
         pending_deletions::PendingDeletions,
         post_feed::{Followed, PostFeed},
         receipts::{Receipts, Sent},
+        trust::{Trust, Trusted},
     },
     events::{NodeEvents, TopicEvents},
     front_end::FrontEnd,

@@ -180,7 +180,7 @@ impl<'a> Shell<'a> {
             ShellCommand::List { page } => self.kv()?.list(page).await,
             ShellCommand::Delete { deletion } if deletion.prefix => {
                 let kv = self.kv()?;
-                if let Some(sent) = kv.delete_all(&key_of(&deletion.key)?).await? {
+                if let Some(sent) = kv.delete_all(&deletion).await? {
                     self.last = Some((kv.topic.clone(), sent));
                 }
                 Ok(())

@@ -77,6 +77,7 @@ mod tests {
             posts::PROFILE_IN,
             posts::ALL_NAMES,
             entries::PAGE,
+            entries::WINNERS,
             entries::OF_KEYS,
             entries::WRITES,
             entries::OWN_WRITES,

@@ -6,13 +6,16 @@ use kukuri_application::{
         problems::{
             AttachmentRemedy, BackupRemedy, BrowserRemedy, CommunityRemedy, FileRemedy, KeyRemedy,
             MailboxRemedy, MemberRemedy, MisplacedSecret, MoveRemedy, NodeRemedy, PairingRemedy,
-            PostRemedy, TalkRemedy, TopicRemedy, UserFileRemedy,
+            PostRemedy, TalkRemedy, TopicRemedy, TrustRemedy, UserFileRemedy,
         },
     },
     ports::KeyStore,
 };
 
-use crate::{profile_flags::ProfileFlags, quoting::argument};
+use crate::{
+    profile_flags::ProfileFlags,
+    quoting::{argument, key_argument},
+};
 
 /// The hint for a remedy, with these flags in its commands.
 pub fn hint(remedy: &Remedy, flags: &ProfileFlags) -> Words {
@@ -27,6 +30,10 @@ pub fn hint(remedy: &Remedy, flags: &ProfileFlags) -> Words {
         Instead(en, ja) => return Words::new(flags.add_to(en), flags.add_to(ja)),
         Run(arguments) => {
             let command = format!(": {}", flags.command(&arguments));
+            (command.clone(), command)
+        }
+        RunWith(arguments, last) => {
+            let command = format!(": {} {last}", flags.command(arguments));
             (command.clone(), command)
         }
         Append(en, ja) => (flags.add_to(en), flags.add_to(ja)),
@@ -47,12 +54,14 @@ enum Spelling {
     Plain,
     /// The words, then `kukuri` with these arguments.
     Run(String),
+    /// The same with a last argument that somebody else chose. No placeholder is filled in there.
+    RunWith(&'static str, String),
     /// The words, then this English or Japanese.
     Append(&'static str, &'static str),
     /// This English or Japanese.
     Instead(&'static str, &'static str),
 }
-use Spelling::{Append, Instead, Plain, Run};
+use Spelling::{Append, Instead, Plain, Run, RunWith};
 
 const OTHER_PROFILE: Spelling = Append(
     ", or use another profile with --profile NAME",
@@ -80,6 +89,7 @@ fn spelling(remedy: &Remedy) -> Spelling {
         Remedy::Post(remedy) => post(remedy),
         Remedy::Talk(remedy) => talk(remedy),
         Remedy::Topic(remedy) => topic(remedy),
+        Remedy::Trust(remedy) => trust(remedy),
         Remedy::UserFile(remedy) => user_file(remedy),
     }
 }
@@ -339,6 +349,18 @@ fn post(remedy: &PostRemedy) -> Spelling {
             "値が変わりました。次で確かめてください: kukuri kv get TOPIC KEY",
         ),
         SplitPost | GiveMoreDigits | NameAuthorByKey | ShortenKey | StoreValueElsewhere => Plain,
+    }
+}
+
+fn trust(remedy: &TrustRemedy) -> Spelling {
+    use TrustRemedy::*;
+    match remedy {
+        ExplainKey { key } => RunWith("kv why TOPIC", key_argument(key.as_str())),
+        NameWritersByKey => Append(
+            "; on their machine, `kukuri identity show` prints it",
+            "。公開鍵は、相手のマシンで `kukuri identity show` を実行すると分かります",
+        ),
+        WriteAgain => Plain,
     }
 }
 

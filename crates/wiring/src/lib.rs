@@ -5,7 +5,7 @@
 //! a node comes up, and the way to a client of a profile. Must never talk to a screen: [`Person`]
 //! passes on questions and news.
 //!
-//! A Rust program of your own needs only this crate: see [`open`], and the examples `bot` and `watcher`.
+//! A Rust program of your own needs only this crate: see [`open`], and the examples `bot`, `watcher` and `fleet`.
 
 pub mod access;
 pub mod archive;
@@ -31,7 +31,7 @@ pub mod user_file;
 pub use access::{Access, Need, Role};
 pub use kukuri_application::{Client, Code, Failure, client, views};
 pub use kukuri_domain::{
-    EntryKey, TopicName, TopicRef,
+    AuthorId, EntryKey, TopicName, TopicRef,
     language::{Language, Words},
 };
 pub use kukuri_infra_keyring::{Ask, PassphraseSource};

@@ -139,6 +139,13 @@ const PROVOKED: &[Provoked] = &[
     ("too_long", || {
         fails(&joined(), &["kv", "get", "lobby", &"k".repeat(257)])
     }),
+    ("untrusted", || {
+        let home = joined();
+        let put = ["kv", "put", "lobby", "a", "1", "--wait", "0"];
+        run(&mut home.kukuri(&put), "").check(0, &[]);
+        let stranger = "79be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798";
+        fails(&home, &["kv", "get", "lobby", "a", "--trust", stranger])
+    }),
     ("not_found", || {
         fails(&Home::at_full_cost(), &["topic", "list"])
     }),

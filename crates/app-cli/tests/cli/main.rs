@@ -83,6 +83,7 @@ mod terminal;
 mod tickets;
 mod timer;
 mod transfer;
+mod trust;
 mod twice;
 mod watching;
 mod web;

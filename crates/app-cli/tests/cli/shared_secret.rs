@@ -5,12 +5,13 @@ use std::fs;
 use crate::{
     commands::Scene,
     program::{Said, write_private},
+    trust::{invite, key_of},
 };
 
 const SECRET: &str = "0123456789abcdef0123456789abcdef";
 
 /// Joins `lab` with a file that holds this text.
-pub fn join(scene: &Scene, text: &str) -> Said {
+fn join(scene: &Scene, text: &str) -> Said {
     let file = scene.home.beside("lab.secret");
     write_private(&file, text);
     let file = file.to_str().expect("a plain path");
@@ -68,10 +69,10 @@ fn slow_removing_a_machine_warns_that_the_shared_secret_lets_it_return() {
     let [desk, pi] = [Scene::with_node(), Scene::with_node()];
     join(&desk, SECRET).check(0, &[]);
     // These nodes have neither the DHT nor the LAN, so an invite brings them together.
-    crate::trust::invite(&desk, &pi);
+    invite(&desk, &pi);
     let members = desk.run(&["topic", "members", "lab"]);
     assert!(!members.err.contains("owner key"), "{members:?}");
-    let key = crate::trust::key_of(&pi);
+    let key = key_of(&pi);
     let removed = desk.run(&["topic", "remove", "lab", &key, "--yes"]);
     removed.check(0, &["can come back at any time with the shared secret"]);
 }

@@ -46,6 +46,7 @@ mod talks;
 #[cfg(test)]
 mod tests;
 mod topics;
+mod trust;
 mod user_files;
 
 pub use attachments::{AttachmentProblem, AttachmentRemedy};
@@ -66,6 +67,7 @@ pub use pairing::{PairingProblem, PairingRemedy};
 pub use posts::{PostProblem, PostRemedy};
 pub use talks::{TalkProblem, TalkRemedy};
 pub use topics::{TopicProblem, TopicRemedy};
+pub use trust::{TrustProblem, TrustRemedy};
 pub use user_files::{UserFileProblem, UserFileRemedy};
 
 problem_areas! {
@@ -86,6 +88,7 @@ problem_areas! {
     Post(PostProblem),
     Talk(TalkProblem),
     Topic(TopicProblem),
+    Trust(TrustProblem),
     UserFile(UserFileProblem),
 }
 
@@ -104,5 +107,6 @@ remedy_areas! {
     Post(PostRemedy),
     Talk(TalkRemedy),
     Topic(TopicRemedy),
+    Trust(TrustRemedy),
     UserFile(UserFileRemedy),
 }

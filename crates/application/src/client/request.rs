@@ -55,7 +55,7 @@ use crate::{
     },
     engine::Condition,
     ports::{Crop, PreviewSize},
-    use_cases::posts::forward::Consent,
+    use_cases::{entries::Listed, posts::forward::Consent},
     views::{
         AuthorView, AutoBackupView, BackupLacks, BackupView, BookmarkView, BrowserOffer,
         BrowserView, BrowsersView, CandidatesView, ChecksView, CircleMember, CommunityNews,
@@ -1190,7 +1190,14 @@ requests! {
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "kv.list" [Window, Browser] KvList(query: EntryQuery) -> Entries,
-    pub fn entries = local.list_entries(&query);
+    pub fn entries = local.list_entries(&query, Listed::Values);
+
+    /// Like [`entries`](Self::entries), but with the keys whose current write is a deletion or has expired.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
+    "kv.winners" [] KvWinners(query: EntryQuery) -> Entries,
+    pub fn winning_writes = local.list_entries(&query, Listed::Winners);
 
     /// The writes to a key: the current one first, then those that it replaced, newest first. It has at least those of
     /// the last 30 days, and at most `PAGE_ENTRIES_MAX`.
@@ -1199,6 +1206,14 @@ requests! {
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "kv.history" [Window, Browser] KvHistory { topic: TopicRef, key: EntryKey, limit: u32 } -> Vec<EntryView>,
     pub fn entry_history = local.list_entry_history(&topic, key, limit);
+
+    /// The people whom a reader trusts as `admins`: the present owners and admins of a private topic.
+    ///
+    /// # Errors
+    /// [`Code::Usage`] for a public topic, and for one with a shared secret; [`Code::NotJoined`], [`Code::Ambiguous`],
+    /// [`Code::Database`].
+    "kv.admins" [] KvAdmins { topic: TopicRef } -> Vec<AuthorId>,
+    pub(super) fn admins = local.list_admins(&topic);
 
     // Files
 

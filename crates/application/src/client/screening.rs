@@ -289,7 +289,7 @@ unscreened! {
 
 // These hold nothing that an outsider wrote.
 unscreened! {
-    (), bool, u64, usize, String, EventId, TopicName, RelayUrl, Conclusion, DeviceAdmission,
+    (), bool, u64, usize, String, AuthorId, EventId, TopicName, RelayUrl, Conclusion, DeviceAdmission,
 }
 unscreened! {
     views::{

@@ -12,6 +12,7 @@ mod reads;
 mod resending;
 mod shared_secret;
 mod timer;
+mod trust;
 
 use std::time::Duration;
 

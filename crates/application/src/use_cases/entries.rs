@@ -132,6 +132,15 @@ pub struct Entries {
     pub next: Option<EntryKey>,
 }
 
+/// Which winning writes a page has.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum Listed {
+    /// Those that give their key a value.
+    Values,
+    /// Also deletions and expired values.
+    Winners,
+}
+
 pub(crate) fn check_count(writes: usize) -> Result<(), Failure> {
     if writes > WRITES_MAX {
         let limit = WRITES_MAX;
@@ -242,8 +251,12 @@ impl Local {
         Ok(entry)
     }
 
-    pub(crate) async fn list_entries(&self, query: &EntryQuery) -> Result<Entries, Failure> {
-        let mut page = self.stored().list_entries(query).await?;
+    pub(crate) async fn list_entries(
+        &self,
+        query: &EntryQuery,
+        listed: Listed,
+    ) -> Result<Entries, Failure> {
+        let mut page = self.stored().list_entries(query, listed).await?;
         self.complete_entries(&query.topic, &mut page.entries)
             .await?;
         Ok(page)
@@ -288,7 +301,11 @@ impl Stored {
         Ok(current.and_then(|stored| EntryView::counting(stored, self.now())))
     }
 
-    pub(crate) async fn list_entries(&self, query: &EntryQuery) -> Result<Entries, Failure> {
+    pub(crate) async fn list_entries(
+        &self,
+        query: &EntryQuery,
+        listed: Listed,
+    ) -> Result<Entries, Failure> {
         let topic = self.find_readable(&query.topic).await?.id;
         let limit = query.limit.clamp(1, PAGE_ENTRIES_MAX);
         let mut stored = Vec::new();
@@ -302,7 +319,10 @@ impl Stored {
                 after,
                 limit: limit + OWN_ENTRIES_AT_ONCE,
             };
-            let mut read: Vec<StoredEntry> = self.store.entries(topic, page).await?;
+            let mut read = match listed {
+                Listed::Values => self.store.entries(topic, page).await?,
+                Listed::Winners => self.store.winning_writes(topic, page).await?,
+            };
             // `after` becomes `None` if the store returned fewer entries than were asked for, and so has no more.
             let last = read.get((limit + OWN_ENTRIES_AT_ONCE - 1) as usize);
             after = last.and_then(|one| Some(one.event.entry()?.key.clone()));

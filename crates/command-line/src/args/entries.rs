@@ -6,8 +6,8 @@
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
-use kukuri_application::engine::Condition;
-use kukuri_domain::EventRef;
+use kukuri_application::{client::Trusted, engine::Condition};
+use kukuri_domain::{AuthorId, EventRef};
 use kukuri_terminal::language::pick;
 
 use super::{
@@ -125,6 +125,12 @@ pub enum KvCommand {
         #[arg(long, value_name = "DIR")]
         files: Option<PathBuf>,
         #[arg(help = pick(
+            "Also write an equal value again, unless WHO wrote it: admins, or a public key; may be repeated",
+            "値が同じでも、WHO が書いたものでなければ書き直す。WHO は admins か公開鍵。繰り返し指定できる",
+        ))]
+        #[arg(long, value_name = "WHO", value_parser = trusted)]
+        trust: Vec<Trusted>,
+        #[arg(help = pick(
             "Seconds to wait for a member to receive them, if no node is running",
             "ノードが動いていないとき、受け取る人を待つ秒数",
         ))]
@@ -149,7 +155,22 @@ pub enum KvCommand {
         ))]
         #[arg(long, value_name = "DIR")]
         files: Option<PathBuf>,
+        /// Whose writes are believed.
+        #[command(flatten)]
+        writers: TrustArgs,
     },
+}
+
+/// Whose writes a reading command believes.
+#[derive(Debug, Clone, Args)]
+pub struct TrustArgs {
+    #[arg(help = pick(
+        "Fail with the exit code 9 if a key was last written or deleted by anybody but WHO: admins, or a \
+         public key; may be repeated",
+        "キーに最後に書き込んだか削除したのが WHO 以外なら、終了コード 9 で失敗する。WHO は admins か公開鍵。繰り返し指定できる",
+    ))]
+    #[arg(long, value_name = "WHO", value_parser = trusted)]
+    pub trust: Vec<Trusted>,
 }
 
 /// Which key is read.
@@ -181,6 +202,9 @@ pub struct GetArgs {
     ))]
     #[arg(long, value_name = "SECS", default_value_t = super::SYNC_WAIT_SECS, value_parser = clap::value_parser!(u64).range(1..=600))]
     pub wait: u64,
+    /// Whose writes are believed.
+    #[command(flatten)]
+    pub writers: TrustArgs,
 }
 
 /// A page of keys.
@@ -198,6 +222,9 @@ pub struct PageArgs {
     #[arg(help = pick("Only keys after this one", "このキーより後だけ"))]
     #[arg(long, value_name = "KEY")]
     pub after: Option<String>,
+    /// Whose writes are believed.
+    #[command(flatten)]
+    pub writers: TrustArgs,
 }
 
 /// Which key is deleted, and when.
@@ -208,6 +235,13 @@ pub struct DeletionArgs {
     #[arg(help = pick("Delete every key that begins with KEY", "KEY で始まるキーをすべて削除する"))]
     #[arg(long, conflicts_with = "if_revision")]
     pub prefix: bool,
+    #[arg(help = pick(
+        "With --prefix, spare the keys that WHO wrote last, and delete the others even if they are \
+         deleted already; WHO is admins or a public key, and may be repeated",
+        "--prefix と使う。WHO が最後に書き込んだキーは残し、それ以外は削除済みでも削除し直す。WHO は admins か公開鍵。繰り返し指定できる",
+    ))]
+    #[arg(long, value_name = "WHO", value_parser = trusted, requires = "prefix", conflicts_with = "if_revision")]
+    pub except: Vec<Trusted>,
     #[arg(help = pick(
         "Delete only if the key is at this revision here: at least the first 8 digits",
         "ここでキーがこのリビジョンのときだけ削除する。リビジョンの先頭 8 桁以上",
@@ -228,6 +262,9 @@ pub struct WatchArgs {
     ))]
     #[arg(long)]
     pub current: bool,
+    /// Whose writes are believed.
+    #[command(flatten)]
+    pub writers: TrustArgs,
 }
 
 /// Writes to a key.
@@ -293,6 +330,19 @@ fn condition(text: &str) -> Result<Condition, String> {
         .map_err(|error| format!("{error}, or none"))
 }
 
+/// A writer whom `--trust` or `--except` names. Anybody can take any name, and forge the start of a key.
+fn trusted(text: &str) -> Result<Trusted, &'static str> {
+    if text == "admins" {
+        return Ok(Trusted::Admins);
+    }
+    AuthorId::parse(text).map(Trusted::Person).map_err(|_| {
+        pick(
+            "expected admins, or a whole public key: npub1... or 64 hexadecimal digits",
+            "admins か、公開鍵の全体（npub1... または 16 進数 64 桁）を指定してください",
+        )
+    })
+}
+
 /// A time to live in milliseconds.
 pub(super) fn ttl_ms(text: &str) -> Result<u64, String> {
     let form = || "expected a number of seconds, minutes, hours or days: 90s, 15m, 12h, 30d";
@@ -324,6 +374,12 @@ pub(super) const KV_EXAMPLES: AfterHelp = AfterHelp(&[
          join it. If two members write to a key, the later write counts for everybody; 'why' shows both.",
         "トピックのメンバーは、どのキーにも書き込める。公開トピックには、名前を知っている人なら誰でも参加できる。\n\
          二人が同じキーに書き込むと、後の書き込みが全員で有効になる。両方の書き込みは why で見られる。",
+    ),
+    Text(
+        "With --trust, get, list, export and watch refuse what anybody else wrote last. To repair such keys, a\n\
+         trusted person runs 'import --trust' with good values, and then 'delete --prefix --except'.",
+        "--trust を付けると、get、list、export、watch は、ほかの人が最後に書き込んだキーを拒否する。直すには、信頼される\n\
+         人が正しい値で import --trust を実行し、続けて delete --prefix --except を実行する。",
     ),
     Examples(&[
         "kukuri topic join lobby",
@@ -506,6 +562,8 @@ const EXPORT_EXAMPLES: AfterHelp = AfterHelp(&[
         "kukuri kv export lobby config/",
         "kukuri kv export lobby --files exported > values.jsonl",
         "kukuri kv import lobby values.jsonl --files exported",
+        "kukuri topic create lab",
+        "kukuri kv export lab config/ --trust admins",
     ]),
 ]);
 
@@ -542,6 +600,19 @@ mod tests {
         ];
         for text in wrong {
             assert!(ttl_ms(text).is_err(), "{text}");
+        }
+    }
+
+    #[test]
+    fn a_trusted_writer_is_the_admins_or_a_whole_key() {
+        assert_eq!(trusted("admins"), Ok(Trusted::Admins));
+        let digits = "79be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798";
+        let person: AuthorId = digits.parse().expect("a key");
+        for text in [digits, &person.npub()] {
+            assert_eq!(trusted(text), Ok(Trusted::Person(person)));
+        }
+        for text in ["", "ken", "admin", &digits[..8], &digits[..63]] {
+            assert!(trusted(text).is_err(), "{text}");
         }
     }
 

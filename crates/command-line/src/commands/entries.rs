@@ -22,7 +22,7 @@ use kukuri_application::{
 use kukuri_domain::{EntryKey, TopicRef};
 use kukuri_node::{
     Client, Failure,
-    client::{EntryQuery, EntryWrite, mailbox},
+    client::{EntryQuery, EntryWrite, Trust, Trusted, mailbox},
 };
 use kukuri_terminal::{
     asking::has_terminal,
@@ -61,7 +61,7 @@ pub async fn run(args: &ProfileArgs, command: KvCommand) -> Result<(), Failure> 
             topic,
             deletion,
             wait,
-        } if deletion.prefix => deleting::run(args, &topic, &deletion.key, wait).await,
+        } if deletion.prefix => deleting::run(args, &topic, &deletion, wait).await,
         KvCommand::Delete {
             topic,
             deletion,
@@ -89,6 +89,7 @@ pub async fn run(args: &ProfileArgs, command: KvCommand) -> Result<(), Failure> 
             topic,
             file,
             files,
+            trust,
             wait,
         } => {
             importing::import(
@@ -96,6 +97,7 @@ pub async fn run(args: &ProfileArgs, command: KvCommand) -> Result<(), Failure> 
                 &topic,
                 file.as_deref(),
                 files.as_deref(),
+                &trust,
                 Duration::from_secs(wait),
             )
             .await
@@ -104,7 +106,8 @@ pub async fn run(args: &ProfileArgs, command: KvCommand) -> Result<(), Failure> 
             topic,
             prefix,
             files,
-        } => exporting::export(args, &topic, &prefix, files.as_deref()).await,
+            writers,
+        } => exporting::export(args, &topic, &prefix, files.as_deref(), &writers.trust).await,
     }
 }
 
@@ -242,6 +245,14 @@ impl<'a> KvTopic<'a> {
             topic,
             has_mailbox: mailbox::in_use(&view).is_some(),
         })
+    }
+
+    /// The check of the writers; `None` if the user has named none, and so believes every member.
+    async fn trust(&self, trusted: &[Trusted]) -> Result<Option<Trust>, Failure> {
+        if trusted.is_empty() {
+            return Ok(None);
+        }
+        self.client.trust(&self.topic, trusted).await.map(Some)
     }
 
     /// Syncs with a member, if `--fresh` asks for it.

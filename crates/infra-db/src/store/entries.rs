@@ -32,6 +32,16 @@ pub(super) const PAGE: &str = "
     ORDER BY n.key
     LIMIT ?6";
 
+pub(super) const WINNERS: &str = "
+    SELECT e.*, o.sent_to, o.held_by
+    FROM entries n
+    CROSS JOIN events e ON e.id = n.id
+    LEFT JOIN own_events o
+        ON o.topic = n.topic AND o.created_at = e.created_at AND o.ms = e.ms AND o.id = e.id
+    WHERE n.topic = ?1 AND n.key >= ?2 AND n.key < ?3 AND n.key > ?4
+    ORDER BY n.key
+    LIMIT ?5";
+
 pub(super) const OF_KEYS: &str = "
     SELECT e.*, o.sent_to, o.held_by
     FROM json_each(?2) wanted
@@ -94,6 +104,25 @@ impl EntryStore for Database {
         let now = self.now();
         self.read(move |conn| read_page(conn, topic, &page, now))
             .await
+    }
+
+    async fn winning_writes(
+        &self,
+        topic: TopicId,
+        page: EntryPage,
+    ) -> Result<Vec<StoredEntry>, StoreError> {
+        self.read(move |conn| {
+            let after = page.after.as_ref().map_or("", EntryKey::as_str);
+            let values = params![
+                topic.0,
+                page.prefix.as_bytes(),
+                beyond(&page.prefix),
+                after.as_bytes(),
+                page.limit,
+            ];
+            named(conn, sql::rows(conn, WINNERS, values, stored_event)?)
+        })
+        .await
     }
 
     async fn entries_of(

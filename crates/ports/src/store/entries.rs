@@ -23,6 +23,17 @@ pub trait EntryStore: Send + Sync {
         page: EntryPage,
     ) -> Result<Vec<StoredEntry>, StoreError>;
 
+    /// Like [`entries`](Self::entries), but with the keys whose winning write is a deletion or has
+    /// expired.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn winning_writes(
+        &self,
+        topic: TopicId,
+        page: EntryPage,
+    ) -> Result<Vec<StoredEntry>, StoreError>;
+
     /// The winning write of each key, in any order, even if it is a deletion or has expired. Omits
     /// keys that were never written.
     ///

@@ -148,6 +148,8 @@ codes! {
     TooLong = "too_long" => Refused,
     /// The key's current write is not the expected one.
     Conflict = "conflict" => Refused,
+    /// A key's current write is not by a person whom the reader trusts.
+    Untrusted = "untrusted" => Refused,
     /// Only the author of the event may change it.
     NotYours = "not_yours" => Refused,
     /// An author's name or description is not valid.

@@ -58,6 +58,7 @@ meanings! {
     Empty => "it is empty", "中身が空です";
     TooLong => "it is too long", "長すぎます";
     Conflict => "the key was written meanwhile", "キーの値が予想と違います";
+    Untrusted => "a key was written by somebody whom you do not trust", "信頼していない人が書き込んだキーがあります";
     NotYours => "only its author may do that", "ほかの人のメッセージは削除できません";
     Profile => "the name or the description cannot be used", "名前か自己紹介に使えないところがあります";
     Ticket => "the invite or code cannot be used", "招待やコードを使えません";

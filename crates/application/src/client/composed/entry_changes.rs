@@ -15,7 +15,7 @@ use tokio::time::sleep;
 pub use self::watch::{EntryPosition, EntryWatch};
 use crate::{
     Failure,
-    client::{Client, Pending, TopicEvents},
+    client::{Client, Pending, TopicEvents, Trust, Trusted},
     views::{EntryView, Outcome, TopicEvent},
 };
 
@@ -47,6 +47,8 @@ pub struct EntryChanges<'a> {
     /// The position of the change that the caller is handling.
     returned: Option<EntryPosition>,
     skips_replaced: bool,
+    /// The check that each write must pass, if the caller believes only some writers.
+    trust: Option<Trust>,
 }
 
 /// Queued work, which is done before the topic's next event is read.
@@ -55,6 +57,8 @@ enum Step {
     List(Option<EntryKey>),
     /// Compare all watched keys with the store.
     CatchUp,
+    /// Check the writers of all watched keys again, because events were missed.
+    CheckTrust,
     /// Return `Watched::CaughtUp`.
     CaughtUp,
     /// Return this write, unless the watch has handled it.
@@ -84,6 +88,7 @@ impl Client {
             steps: VecDeque::from([Step::CatchUp, Step::CaughtUp]),
             returned: None,
             skips_replaced: false,
+            trust: None,
         })
     }
 
@@ -114,6 +119,17 @@ impl EntryChanges<'_> {
         self.skips_replaced = true;
     }
 
+    /// Checks that all watched keys were last written by the `trusted`, and makes the stream fail at any other write
+    /// from now on. Such a write is neither returned nor recorded.
+    ///
+    /// # Errors
+    /// Those of [`Trust::check_prefix`]; then drop the stream.
+    pub async fn trust_only(&mut self, trusted: &[Trusted]) -> Result<(), Failure> {
+        let trust = self.client.trust(&self.topic, trusted).await?;
+        let trust = self.trust.insert(trust);
+        trust.check_prefix(&self.watch.prefix).await
+    }
+
     /// The watch. The change that was returned last is not recorded in it until the next call of `next_item`.
     pub fn watch(&self) -> &EntryWatch {
         self.watch
@@ -123,7 +139,7 @@ impl EntryChanges<'_> {
     /// handled. After an error or a cancelled call, drop this stream and get a new one from [`Client::watch_entries`].
     ///
     /// # Errors
-    /// Those of [`Client::entries`].
+    /// Those of [`Client::entries`], and after [`trust_only`](Self::trust_only) those of [`Trust::entry`].
     pub fn next_item(&mut self) -> Pending<'_, Option<Watched>> {
         if let Some(handled) = self.returned.take() {
             self.watch.record(handled);
@@ -148,7 +164,7 @@ impl EntryChanges<'_> {
                     }
                 };
                 if event == Some(TopicEvent::Resync) {
-                    self.steps.push_back(Step::CatchUp);
+                    self.steps.extend([Step::CheckTrust, Step::CatchUp]);
                 }
                 match event {
                     Some(TopicEvent::Entry { entry }) if self.watch.is_wanted(&entry.key) => {
@@ -165,6 +181,11 @@ impl EntryChanges<'_> {
         match step {
             Step::CaughtUp => return Ok(Some(Watched::CaughtUp)),
             Step::CatchUp => self.catch_up().await?,
+            Step::CheckTrust => {
+                if let Some(trust) = &self.trust {
+                    trust.check_prefix(&self.watch.prefix).await?;
+                }
+            }
             Step::List(after) => {
                 let page = self
                     .client
@@ -246,6 +267,10 @@ impl EntryChanges<'_> {
         if self.skips_replaced && self.watch.is_news(&entry) {
             let present = self.client.entry(&self.topic, entry.key.clone()).await?;
             entry = present.unwrap_or(entry);
+        }
+        // Also check a write that changes nothing here. A deletion may have beaten a value that this watch never saw.
+        if let Some(trust) = &self.trust {
+            trust.check(Some(&entry)).await?;
         }
         let position = self
             .watch

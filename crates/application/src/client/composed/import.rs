@@ -14,6 +14,7 @@ use kukuri_domain::{EntryKey, FileId, TopicRef, UnixMs, words};
 
 use self::lines::Line;
 pub use self::time::parse_time;
+use super::trust::{Trust, Writers};
 use crate::{
     Code, Failure,
     catalogue::{Language, Words},
@@ -29,6 +30,8 @@ const BATCH_BYTES_MAX: usize = 512 * 1024;
 pub struct Import {
     /// The lines that are still to be written.
     lines: BTreeMap<EntryKey, Line>,
+    /// The people whose equal values need not be written again; `None` means everybody.
+    trusted: Option<Writers>,
     /// Number of keys that were written.
     pub written: u64,
     /// Number of keys that had their value already.
@@ -79,6 +82,15 @@ impl Import {
         self.lines.keys()
     }
 
+    /// Makes the import also write a value that the topic has already, if its key fails this check. Call it first.
+    ///
+    /// # Errors
+    /// Those of [`Client::trust`].
+    pub async fn rewrite_failing(&mut self, trust: &Trust) -> Result<(), Failure> {
+        self.trusted = Some(trust.load_writers().await?);
+        Ok(())
+    }
+
     /// Drops the lines that change nothing. To find them it reads the topic's entries, and calls `on_key` with each key
     /// that it reads.
     ///
@@ -98,7 +110,8 @@ impl Import {
         let compare = |entry: EntryView| {
             on_key(&entry.key);
             let line = self.lines.get(&entry.key);
-            if line.is_some_and(|line| line.is_held_by(&entry)) {
+            let passes = self.trusted.as_ref().is_none_or(|it| it.accepts(&entry));
+            if passes && line.is_some_and(|line| line.is_held_by(&entry)) {
                 self.lines.remove(&entry.key);
                 self.unchanged += 1;
             }

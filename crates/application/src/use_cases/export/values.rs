@@ -10,7 +10,12 @@ use super::{
 };
 use crate::{
     Failure,
-    use_cases::{context::Local, entries::EntryQuery, lookup::topics::by_id, scope::Source},
+    use_cases::{
+        context::Local,
+        entries::{EntryQuery, Listed},
+        lookup::topics::by_id,
+        scope::Source,
+    },
     views::{EntryView, ExportView},
 };
 
@@ -38,7 +43,7 @@ pub(super) async fn write(
         limit: BATCH_ENTRIES,
     };
     loop {
-        let page = local.list_entries(&query).await?;
+        let page = local.list_entries(&query, Listed::Values).await?;
         let mut lines = Vec::new();
         for entry in page.entries {
             let author = entry.author.pubkey;

@@ -3,17 +3,18 @@
 //! The *roster* is the state that follows from the log's signed statements. A command, such as removing a member or
 //! naming an admin, is passed to the running topic, which checks that the user may give it.
 
-use kukuri_domain::{TopicRef, topic::Visibility};
+use kukuri_domain::{AuthorId, TopicRef, topic::Visibility};
 use kukuri_protocol::membership::Command;
 
 use crate::{
     Failure,
+    catalogue::problems::TrustProblem,
     engine::{Roster, members},
     use_cases::{
         context::{Local, Running},
         lookup::{people::NameCache, rosters::group_of},
     },
-    views::{LogView, LogWhat, MemberWarning, MembersView, RemovalView},
+    views::{LogView, LogWhat, MemberWarning, MembersView, RemovalView, Role},
 };
 
 impl Local {
@@ -42,6 +43,23 @@ impl Local {
         // Without a log, as on a device that still awaits admission, no removal is known.
         let removals = roster.map(|roster| members::removals(&roster, stored.profile.peer_id));
         Ok(Some(removals.unwrap_or_default()))
+    }
+
+    /// Lists the present owners and admins, also without a running node. There are none before this device is let in.
+    ///
+    /// It refuses a topic in which the role proves nothing, because there is none or every machine has it.
+    pub(crate) async fn list_admins(&self, topic: &TopicRef) -> Result<Vec<AuthorId>, Failure> {
+        let topic = self.stored().find_readable(topic).await?;
+        if topic.visibility == Visibility::Public {
+            return Err(TrustProblem::NoAdminsInPublicTopic { topic: topic.name }.into());
+        }
+        let roster = self.load_roster(topic.id).await?.unwrap_or_default();
+        if roster.has_shared_secret() {
+            return Err(TrustProblem::EverybodyIsAdmin { topic: topic.name }.into());
+        }
+        let members = members::members(&roster).members.into_iter();
+        let admins = members.filter(|member| member.role != Role::Member);
+        Ok(admins.map(|admin| admin.author.pubkey).collect())
     }
 
     pub(crate) async fn list_members(&self, topic: &TopicRef) -> Result<MembersView, Failure> {

@@ -2,14 +2,14 @@
 
 use std::time::Duration;
 
-use kukuri_domain::{EntryKey, TopicRef};
+use kukuri_domain::TopicRef;
 use kukuri_node::Failure;
 use kukuri_terminal::{language::say, render};
 use serde_json::json;
 
 use super::{KvTopic, key_of};
 use crate::{
-    args::ProfileArgs,
+    args::{DeletionArgs, ProfileArgs},
     commands::{
         sending::{Sending, Sent},
         with_node,
@@ -19,16 +19,17 @@ use crate::{
 pub(super) async fn run(
     args: &ProfileArgs,
     topic: &str,
-    prefix: &str,
+    deletion: &DeletionArgs,
     wait_secs: u64,
 ) -> Result<(), Failure> {
     let topic: TopicRef = topic.parse()?;
-    let prefix = key_of(prefix)?;
+    // A wrong prefix is refused before a node starts.
+    key_of(&deletion.key)?;
     with_node(args, async |access, console| {
         // The node looks for members while the keys are deleted.
         Sending::begin(access, &topic, Duration::ZERO).await?;
         let kv = KvTopic::open(access.client(), console, &topic).await?;
-        let Some(last) = kv.delete_all(&prefix).await? else {
+        let Some(last) = kv.delete_all(deletion).await? else {
             return Ok(());
         };
         let wait = Duration::from_secs(wait_secs);
@@ -38,9 +39,13 @@ pub(super) async fn run(
 }
 
 impl KvTopic<'_> {
-    /// Deletes the keys that begin with `prefix`, and prints their number. Returns the last deletion.
-    pub async fn delete_all(&self, prefix: &EntryKey) -> Result<Option<Sent>, Failure> {
-        let (count, last) = self.client.delete_entries(&self.topic, prefix).await?;
+    /// Deletes the keys that begin with the prefix, and prints their number. Returns the last deletion.
+    pub async fn delete_all(&self, deletion: &DeletionArgs) -> Result<Option<Sent>, Failure> {
+        let prefix = key_of(&deletion.key)?;
+        let (count, last) = match self.trust(&deletion.except).await? {
+            Some(trust) => trust.delete_failing(&prefix).await?,
+            None => self.client.delete_entries(&self.topic, &prefix).await?,
+        };
         let form = json!({ "topic": self.topic.name, "prefix": prefix, "deleted": count });
         let words = say!(
             "{n} deleted",

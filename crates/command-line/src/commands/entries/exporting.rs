@@ -9,8 +9,9 @@ use std::{
     time::Duration,
 };
 
+use kukuri_application::views::EntryView;
 use kukuri_domain::{FileId, TopicRef, file::safe_name};
-use kukuri_node::Failure;
+use kukuri_node::{Failure, client::Trusted};
 use kukuri_terminal::{console, language::say};
 use kukuri_wiring::{Need, user_file};
 use serde_json::json;
@@ -32,19 +33,24 @@ pub(super) async fn export(
     topic: &str,
     prefix: &str,
     folder: Option<&Path>,
+    trusted: &[Trusted],
 ) -> Result<(), Failure> {
     let topic: TopicRef = topic.parse()?;
     let exported = download::run(args, Need::Read, async |client, console| {
         let kv = KvTopic::open(client, console, &topic).await?;
         let mut files = Vec::new();
-        kv.each_page(prefix, async |page| {
+        let mut print = |page: Vec<EntryView>| -> Result<(), Failure> {
             for entry in page {
                 console.json(&kv.with_topic(&entry))?;
                 files.extend(entry.file.map(|file| *file));
             }
             Ok(())
-        })
-        .await?;
+        };
+        match kv.trust(trusted).await? {
+            // Nothing may be printed until every key has passed.
+            Some(trust) => print(trust.entries(prefix).await?)?,
+            None => kv.each_page(prefix, async |page| print(page)).await?,
+        }
         let Some(folder) = folder else {
             warn_of_left_out(files.len(), console.is_json);
             return Ok(None);

@@ -11,7 +11,10 @@ use std::{
 
 use kukuri_application::catalogue::{Language, Words};
 use kukuri_domain::{EntryKey, FileId, TopicRef, words};
-use kukuri_node::{Code, Failure, client::Import};
+use kukuri_node::{
+    Code, Failure,
+    client::{Import, Trusted},
+};
 use kukuri_terminal::{
     console, files, input,
     keyboard::END_OF_INPUT,
@@ -42,6 +45,7 @@ pub(super) async fn import(
     topic: &str,
     file: Option<&Path>,
     folder: Option<&Path>,
+    trusted: &[Trusted],
     wait: Duration,
 ) -> Result<(), Failure> {
     let topic: TopicRef = topic.parse()?;
@@ -72,6 +76,9 @@ pub(super) async fn import(
             // Members are looked for while it is written.
             Sending::begin(access, &topic, Duration::ZERO).await?;
             let kv = KvTopic::open(access.client(), console, &topic).await?;
+            if let Some(trust) = kv.trust(trusted).await? {
+                import.rewrite_failing(&trust).await?;
+            }
             let mut looks = Looks::default();
             import.keys().for_each(|key| looks.add(key));
             import

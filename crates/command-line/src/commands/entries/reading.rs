@@ -8,7 +8,7 @@ use kukuri_application::views::{EntryView, Outcome};
 use kukuri_domain::{EntryKey, EventRef, words};
 use kukuri_node::{
     Code, Failure,
-    client::{Entries, EntryQuery, PAGE_ENTRIES_MAX},
+    client::{Entries, EntryQuery, PAGE_ENTRIES_MAX, Trust},
     size::size_text,
 };
 use kukuri_terminal::{
@@ -31,17 +31,38 @@ const TERMINAL_ENTRIES: u32 = 100;
 impl KvTopic<'_> {
     /// The write that gives a key its value.
     pub async fn value(&self, key: EntryKey) -> Result<EntryView, Failure> {
-        let found = self.client.entry(&self.topic, key.clone()).await?;
+        self.checked_value(key, None).await
+    }
+
+    /// The same, if the key's winning write passes the check.
+    async fn checked_value(
+        &self,
+        key: EntryKey,
+        trust: Option<&Trust>,
+    ) -> Result<EntryView, Failure> {
+        let found = match trust {
+            Some(trust) => trust.entry(key.clone()).await?,
+            None => self.client.entry(&self.topic, key.clone()).await?,
+        };
         let won = found.filter(|entry| entry.outcome == Outcome::Won);
         won.ok_or_else(|| Failure::no_entry(&key))
     }
 
     /// The write of a revision, also if it has lost.
-    async fn value_at(&self, key: EntryKey, revision: EventRef) -> Result<EntryView, Failure> {
-        let found = self
-            .client
-            .entry_at(&self.topic, key.clone(), revision)
-            .await?;
+    async fn value_at(
+        &self,
+        key: EntryKey,
+        revision: EventRef,
+        trust: Option<&Trust>,
+    ) -> Result<EntryView, Failure> {
+        let found = match trust {
+            Some(trust) => trust.entry_at(key.clone(), revision).await?,
+            None => {
+                self.client
+                    .entry_at(&self.topic, key.clone(), revision)
+                    .await?
+            }
+        };
         let found = found.filter(|entry| bytes_of(entry).is_some());
         found.ok_or_else(|| {
             let name = key.as_str().escape_debug();
@@ -66,9 +87,10 @@ impl KvTopic<'_> {
         get: &GetArgs,
         is_line: bool,
     ) -> Result<Option<Download>, Failure> {
+        let trust = self.trust(&get.writers.trust).await?;
         let entry = match get.revision.flatten() {
-            Some(revision) => self.value_at(key, revision).await?,
-            None => self.value(key).await?,
+            Some(revision) => self.value_at(key, revision, trust.as_ref()).await?,
+            None => self.checked_value(key, trust.as_ref()).await?,
         };
         let console = self.console;
         match entry.file.as_deref().filter(|_| !get.reference) {
@@ -128,16 +150,18 @@ impl KvTopic<'_> {
     /// are more.
     pub async fn list(&self, page: PageArgs) -> Result<(), Failure> {
         let console = self.console;
+        let trust = self.trust(&page.writers.trust).await?;
         let query = EntryQuery {
             topic: (&self.topic).into(),
             prefix: page.prefix,
             after: page.after.as_deref().map(key_of).transpose()?,
             limit: page.limit.unwrap_or(TERMINAL_ENTRIES),
         };
-        let page = if page.limit.is_none() && !console.is_terminal {
-            self.all(&query).await?
-        } else {
-            self.client.entries(&query).await?
+        let wants_all = page.limit.is_none() && !console.is_terminal;
+        let page = match trust {
+            Some(trust) => page_of(trust.entries(&query.prefix).await?, &query, wants_all),
+            None if wants_all => self.all(&query).await?,
+            None => self.client.entries(&query).await?,
         };
         if console.is_json {
             let mut form = json!(page);
@@ -263,4 +287,15 @@ impl KvTopic<'_> {
         self.console
             .json(&json!({ "topic": self.topic.name, "key": key, name: writes }))
     }
+}
+
+/// Cuts the page that the query asks for out of all entries with its prefix. `wants_all` lifts its limit.
+fn page_of(mut entries: Vec<EntryView>, query: &EntryQuery, wants_all: bool) -> Entries {
+    entries.retain(|entry| query.after.as_ref().is_none_or(|after| entry.key > *after));
+    let mut next = None;
+    if !wants_all && entries.len() > query.limit as usize {
+        entries.truncate(query.limit as usize);
+        next = entries.last().map(|entry| entry.key.clone());
+    }
+    Entries { entries, next }
 }

@@ -69,6 +69,7 @@ impl KvTopic<'_> {
         let view = self.client.topic(&self.topic).await?;
         let recreation = &Recreation::of(self.client, named, &view, outlet);
         self.warn_if_shut_out(view.standing);
+        let trusted = &wanted.writers.trust;
         let mut is_first = false;
         let watch = match watch {
             Some(watch) => watch,
@@ -77,6 +78,10 @@ impl KvTopic<'_> {
                 let saved = outlet.load(&self.topic)?;
                 is_first = saved.is_none();
                 saved.into_iter().flatten().for_each(|it| new.record(it));
+                // A first start that fails must leave no cursor, which would count the failing writes as handled.
+                if is_first && let Some(trust) = self.trust(trusted).await? {
+                    trust.check_prefix(&wanted.prefix).await?;
+                }
                 if is_first && !wanted.current {
                     self.client
                         .skip_present_entries(&self.topic, &mut new)
@@ -90,6 +95,9 @@ impl KvTopic<'_> {
             watch.record(handled);
         }
         let mut changes = self.client.watch_entries(&self.topic, watch).await?;
+        if !trusted.is_empty() {
+            changes.trust_only(trusted).await?;
+        }
         if is_first && wanted.current {
             changes.list_present_first();
         }

@@ -310,6 +310,17 @@ async fn deleted_and_expired_ones_are_not_listed(store: &impl EventStore) {
     let all = ["there", "deleted", "expired", "never written"].map(key);
     let counting = store.entries_of(TOPIC, all.to_vec()).await;
     assert_eq!(counting.expect("entries_of").len(), 3);
+
+    for (topic, wanted, winners) in [
+        (TOPIC, page("", None, 9), &[2, 3, 4, 0, 6][..]),
+        (TOPIC, page("", Some("deleted"), 2), &[3, 4]),
+        (TOPIC, page("e", None, 9), &[3]),
+        (OTHER, page("", None, 9), &[]),
+    ] {
+        let found = store.winning_writes(topic, wanted).await;
+        let expected = Vec::from_iter(winners.iter().map(|at: &usize| events[*at].id()));
+        assert_eq!(revisions(&found.expect("winning_writes")), expected);
+    }
 }
 
 async fn expired_values_are_found_by_their_author(store: &impl EventStore) {

@@ -21,6 +21,14 @@ impl EntryStore for MemoryStore {
         self.read_all(|state| state.entries(topic, &page))
     }
 
+    async fn winning_writes(
+        &self,
+        topic: TopicId,
+        page: EntryPage,
+    ) -> Result<Vec<StoredEntry>, StoreError> {
+        self.read_all(|state| state.page_of(topic, &page, |_| true))
+    }
+
     async fn entries_of(
         &self,
         topic: TopicId,
@@ -136,17 +144,26 @@ impl State {
     }
 
     pub(super) fn entries(&self, topic: TopicId, page: &EntryPage) -> Vec<StoredEntry> {
-        let is_live = |row: &&Row| {
+        self.page_of(topic, page, |row| {
             let entry = row.event.entry();
             entry.is_some_and(|entry| entry.is_live(self.now))
-        };
+        })
+    }
+
+    /// A page of the greatest writes that `is_listed` accepts.
+    fn page_of(
+        &self,
+        topic: TopicId,
+        page: &EntryPage,
+        is_listed: impl Fn(&Row) -> bool,
+    ) -> Vec<StoredEntry> {
         let meant = self.greatest(topic).into_iter().filter(|(key, _)| {
             key.as_str().starts_with(&page.prefix)
                 && page.after.as_ref().is_none_or(|after| key > after)
         });
-        let live = meant.map(|(_, row)| row).filter(is_live);
-        let live = live.take(page.limit as usize);
-        live.map(|row| self.entry(row)).collect()
+        let listed = meant.map(|(_, row)| row).filter(|row| is_listed(row));
+        let listed = listed.take(page.limit as usize);
+        listed.map(|row| self.entry(row)).collect()
     }
 
     pub(super) fn entries_of(&self, topic: TopicId, keys: &[EntryKey]) -> Vec<StoredEntry> {
