@@ -31,3 +31,7 @@ export const isMember = ({ visibility, standing }: TopicView): boolean =>
 /** Whether the user may ask for an invite to it. Nobody is invited to a talk, or to a topic that was recreated. */
 export const takesInvites = (topic: TopicView): boolean =>
   isMember(topic) && topic.talk === undefined && topic.replaced === undefined;
+
+/** The digits that machines compare to find a mistyped shared secret; null in any other topic. */
+export const secretDigits = ({ id, has_shared_secret }: TopicView): string | null =>
+  has_shared_secret === true ? id.slice(0, 8) : null;

@@ -85,6 +85,14 @@ export const privateEn = {
 
   // The timeline.
   byInviteOnly: "New people need an invite from an admin.",
+  sharedSecret: {
+    label: (digits: string) =>
+      `Whoever has the secret can join, as an owner. The topic’s id begins with ${digits}.`,
+    compare: (digits: string) =>
+      `Check that the other machines show ${digits} for this topic too. If they do not, the name or the secret is mistyped: leave the topic and join again.`,
+    canReturn: (name: string) =>
+      `${name} can come back at any time with the shared secret. To shut a machine out, make the others leave and join with a new secret.`,
+  },
   late: "arrived after the removal",
   former: "no longer a member",
   came: (name: string, at: Moment) => `${name} joined ${when(at)}.`,

@@ -70,6 +70,14 @@ export const privateJa: PrivateText = {
   newKey: "暗号化を更新",
 
   byInviteOnly: "新しく参加するには管理者の招待が必要です。",
+  sharedSecret: {
+    label: (digits) =>
+      `シークレットを持っていれば誰でも所有者として参加できます。トピック ID の先頭は ${digits} です。`,
+    compare: (digits) =>
+      `ほかのマシンでも、このトピックが ${digits} と表示されるか確かめてください。違っていれば、名前かシークレットが間違っています。退出して参加し直してください。`,
+    canReturn: (name) =>
+      `${san(name)}は共有シークレットを使っていつでも戻れます。締め出すには、ほかのマシンで退出し、新しいシークレットで参加し直してください。`,
+  },
   late: "外されたあとに届いたメッセージ",
   former: "元メンバー",
   came: (name, at) => `${when(at)}、${san(name)}が参加しました。`,

@@ -5,6 +5,7 @@ import { Button, IconButton } from "../../components/Button";
 import { copyText } from "../../components/clipboard";
 import { ErrorNotice } from "../../components/Notice";
 import { StatusIcon } from "../../components/signs/StatusIcon";
+import { secretDigits } from "../../domain/groups";
 import type { StepStatus } from "../../domain/lanes";
 import { isolated, originalTitleOf, titleOf } from "../../domain/names";
 import { reportOf } from "../../domain/report";
@@ -24,6 +25,7 @@ export function AdvicePanel({ topic, onClose }: { topic: TopicView; onClose: () 
   const settings = useSettings((store) => store.settings);
   const { explain, checks } = useConnection();
   const hasOthers = (useRosterOf(topic.id)?.members.length ?? 0) > 1;
+  const digits = secretDigits(topic);
   // Others do not know this person's own name for the topic.
   const spelling = originalTitleOf(topic) ?? titleOf(topic);
   return (
@@ -35,7 +37,12 @@ export function AdvicePanel({ topic, onClose }: { topic: TopicView; onClose: () 
         </IconButton>
       </header>
       <div className="panel-scroll panel-advice">
-        {hasOthers ? null : topic.visibility === "private" ? (
+        {hasOthers ? null : digits !== null ? (
+          <section>
+            <h3>{t.checkName}</h3>
+            <p>{t.private.sharedSecret.compare(digits)}</p>
+          </section>
+        ) : topic.visibility === "private" ? (
           <section>
             <h3>{t.private.inviteSomebody}</h3>
             <p>{t.private.byInviteOnly}</p>

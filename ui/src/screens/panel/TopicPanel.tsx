@@ -3,7 +3,7 @@ import { useState } from "react";
 import { UserPlus, X } from "lucide-react";
 import { Button, IconButton } from "../../components/Button";
 import { focusComposer } from "../../components/focus";
-import { takesInvites } from "../../domain/groups";
+import { secretDigits, takesInvites } from "../../domain/groups";
 import { langOf } from "../../domain/language";
 import { isNotes, isolated, originalTitleOf, titleOf } from "../../domain/names";
 import { useLanguage, useText } from "../../i18n";
@@ -120,7 +120,9 @@ export function TopicPanel({ topic, own, onClose }: TopicPanelProps) {
 
 /** What kind of topic it is, and its original name if the user has renamed it. */
 function Description({ topic }: { topic: TopicView }) {
-  const p = useText().frame;
+  const t = useText();
+  const p = t.frame;
+  const digits = secretDigits(topic);
   const people = useRosterOf(topic.id)?.members.length ?? 0;
   const original = originalTitleOf(topic);
   if (topic.talk !== undefined) {
@@ -132,6 +134,7 @@ function Description({ topic }: { topic: TopicView }) {
   return (
     <>
       <p>{isPrivate ? p.privateTopic(people === 0 ? null : people) : p.publicTopic}</p>
+      {digits === null ? null : <p>{t.private.sharedSecret.label(digits)}</p>}
       {isPrivate ? null : <Writers topic={topic} />}
       {original === null ? null : <p>{p.originalName(isolated(original))}</p>}
     </>

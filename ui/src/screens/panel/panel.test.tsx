@@ -51,6 +51,22 @@ describe("a private topic", () => {
     await panel().findByText("Private topic · 5 people");
   });
 
+  it("says that a shared secret lets anybody in, also after a removal", async () => {
+    const { mock } = await openFamily(FAMILY, {}, ({ topics }) => {
+      const family = topics.get(FAMILY);
+      if (family !== undefined) topics.set(FAMILY, { ...family, has_shared_secret: true });
+    });
+    const topic = topicId(FAMILY);
+    const label = await panel().findByText(/Whoever has the secret can join/);
+    expect(label).toHaveTextContent(`begins with ${topic.slice(0, 8)}.`);
+    await panel().findByText("Minato");
+    const { pubkey } = familyOf(mock.world).minato;
+    act(() => {
+      useView.getState().setOverlay({ kind: "remove", topic, pubkey });
+    });
+    await screen.findByText(/can come back at any time with the shared secret/);
+  });
+
   it("leads to Entries once it has one", async () => {
     const { mock, user } = await openFamily("book circle");
     await waitFor(() => {

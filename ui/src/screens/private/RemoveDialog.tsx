@@ -7,7 +7,7 @@ import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { Fact } from "../../components/Fact";
 import { Name } from "../../components/Name";
-import { ErrorNotice } from "../../components/Notice";
+import { ErrorNotice, Notice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
 import { invitedBy } from "../../domain/changes";
 import { isolated, nameOf, shortId } from "../../domain/names";
@@ -23,7 +23,7 @@ import { useView } from "../../stores/app/view";
 import { LockedTitle } from "./LockedTitle";
 import { useHindrance } from "./useHindrance";
 import { called, deviceName, usePersons } from "./usePersons";
-import { useTopicName } from "../../stores/topics/topics";
+import { useTopic, useTopicName } from "../../stores/topics/topics";
 
 type RemoveProps = { topic: TopicView; pubkey: string; onClose: () => void };
 
@@ -60,6 +60,7 @@ function Removal({ topic, person, persons, hindrance, onClose }: RemovalProps) {
   const own = useOwn();
   const roster = useRosterOf(topic);
   const topicName = useTopicName(topic);
+  const hasSharedSecret = useTopic(topic)?.has_shared_secret === true;
   const { isBusy, error, ask } = useAsking({ keepsError: true });
   const { author } = person;
   const name = isolated(nameOf(author));
@@ -133,7 +134,11 @@ function Removal({ topic, person, persons, hindrance, onClose }: RemovalProps) {
             <Fact icon={MessageCircle}>{p.stays(name)}</Fact>
             {away.length === 0 ? null : <Fact icon={Clock}>{p.away(away, away.length, name)}</Fact>}
           </ul>
-          <p className="help">{p.again(name)}</p>
+          {hasSharedSecret ? (
+            <Notice kind="warn">{t.private.sharedSecret.canReturn(name)}</Notice>
+          ) : (
+            <p className="help">{p.again(name)}</p>
+          )}
         </>
       )}
       {error === null ? null : (

@@ -1,7 +1,7 @@
 // A topic without posts: says who is there, and offers the first step.
 import { UserPlus } from "lucide-react";
 import { Button } from "../../components/Button";
-import { isMember } from "../../domain/groups";
+import { isMember, secretDigits } from "../../domain/groups";
 import { isNotes, isolated, nameOf, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
@@ -43,11 +43,12 @@ export function EmptyTimeline({ topic, isAlone, onWrite }: EmptyProps) {
     );
   }
   if (isAlone && topic.visibility === "private" && talk === undefined) {
+    const digits = secretDigits(topic);
     return (
       <div className="empty">
         <LooseThread isTied={false} />
         <h2 className="heading">{t.onlyYou(isolated(name))}</h2>
-        <p>{t.private.onlyYouText}</p>
+        <p>{digits === null ? t.private.onlyYouText : t.private.sharedSecret.compare(digits)}</p>
         <div className="empty-actions">
           <Button
             look="main"
