@@ -400,6 +400,7 @@ fn moves(remedy: &MoveRemedy) -> Spelling {
         }
         MoveBack { topic } => Run(format!("topic move {} --undo", argument(topic))),
         AcceptInviteFirst => run("topic accept"),
+        ChangeSharedSecret => run("topic join TOPIC --secret-file FILE"),
         NameNewTopic => run("topic move NEW"),
     }
 }

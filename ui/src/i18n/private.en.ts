@@ -90,6 +90,8 @@ export const privateEn = {
       `Whoever has the secret can join, as an owner. The topic’s id begins with ${digits}.`,
     compare: (digits: string) =>
       `Check that the other machines show ${digits} for this topic too. If they do not, the name or the secret is mistyped: leave the topic and join again.`,
+    change:
+      "The thief may have the shared secret, so change it. On every machine, leave the topic and join with a new one.",
     canReturn: (name: string) =>
       `${name} can come back at any time with the shared secret. To shut a machine out, make the others leave and join with a new secret.`,
   },

@@ -337,6 +337,8 @@ export type ChecklistLine = {
   topic: TopicName;
   /** Its id. */
   topic_id: TopicId;
+  /** Whether machines join the topic by a shared secret. The cure `found_anew` then means changing that secret. */
+  has_shared_secret?: boolean;
   /** The most urgent step for any removed device. */
   cure: Cure;
   /** The other members whose devices have confirmed that they know of the removal. */

@@ -152,6 +152,10 @@ pub struct ChecklistLine {
     pub topic: TopicName,
     /// Its id.
     pub topic_id: TopicId,
+    /// Whether machines join the topic by a shared secret. The cure `found_anew` then means changing that secret.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub has_shared_secret: bool,
     /// The most urgent step for any removed device.
     pub cure: Cure,
     /// The other members who have confirmed that they know of the removal: after a theft, with all their devices.
@@ -235,6 +239,7 @@ impl ChecklistLine {
         Self {
             topic,
             topic_id,
+            has_shared_secret: false,
             cure,
             heard: Vec::new(),
             unheard: Vec::new(),

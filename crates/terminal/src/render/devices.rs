@@ -364,6 +364,11 @@ fn cure(line: &ChecklistLine) -> String {
         return open_invites(open, &topic);
     }
     match line.cure {
+        Cure::FoundAnew if line.has_shared_secret => say!(
+            "the thief may have the shared secret, so change it. On every machine, leave the topic and join with a new one: kukuri topic join {topic} --secret-file FILE",
+            "共有シークレットを盗まれたおそれがあるため、変更が必要です。すべてのマシンで退出し、新しいシークレットで参加し直してください: kukuri topic join {topic} --secret-file FILE",
+            topic = topic
+        ),
         Cure::TalkAnew { with } => say!(
             "the device had a key of this direct message. Your node begins a new one when the private topics that you two share are safe. If it does not: kukuri topic leave {topic}, then kukuri talk {person}",
             "デバイスにこのダイレクトメッセージの鍵がありました。二人が共有する非公開トピックが安全になると、ノードが新しいダイレクトメッセージを始めます。始まらないときは: kukuri topic leave {topic} の後に kukuri talk {person}",
@@ -488,6 +493,10 @@ fn left_topic(line: &ChecklistLine) -> String {
             "Tell the other person to leave it too, and begin a new one: kukuri talk {person}",
             "相手にも退出してもらい、新しく始めてください: kukuri talk {person}",
             person = with.npub()
+        ),
+        Cure::FoundAnew if line.has_shared_secret => say!(
+            "He may have its shared secret. On every machine, leave it and join with a new one",
+            "共有シークレットも盗まれたおそれがあります。すべてのマシンで退出し、新しいシークレットで参加し直してください"
         ),
         Cure::FoundAnew => say!(
             "He has its owner key. Tell the members, and recreate it: kukuri topic recreate id:{id}",

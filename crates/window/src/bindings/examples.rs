@@ -257,6 +257,7 @@ fn devices() -> OwnDevicesView {
             lines: vec![ChecklistLine {
                 topic: "lobby".parse().expect("a name"),
                 topic_id: TopicId([3; 32]),
+                has_shared_secret: true,
                 cure: Cure::TalkAnew {
                     with: author(None).pubkey,
                 },

@@ -39,7 +39,7 @@ export function TopicLine({ line, mayTalkAnew }: TopicLineProps) {
     await restartTalk(author);
     await useDevices.getState().load();
   };
-  const actions = keepsCure(line) ? actionsOf(line, t) : [];
+  const actions = keepsCure(line) && !needsNewSecret(line) ? actionsOf(line, t) : [];
   let sentence = sentenceOf(line, own, t);
   if (cure.what === "talk_anew" && isOfNotes) {
     sentence = p.notes;
@@ -80,7 +80,8 @@ export function TopicLine({ line, mayTalkAnew }: TopicLineProps) {
 
 /** The line of a topic that was left shortly before the theft was reported, perhaps by the thief. */
 export function LeftTopicLine({ line }: { line: ChecklistLine }) {
-  const p = useText().devices.checklist;
+  const t = useText();
+  const p = t.devices.checklist;
   const { cure } = line;
   const other = cure.what === "talk_anew" ? cure.with : null;
   // After a failure a direct message keeps the name of its topic.
@@ -89,7 +90,7 @@ export function LeftTopicLine({ line }: { line: ChecklistLine }) {
   const step = cure.what === "talk_anew" || cure.what === "found_anew" ? cure.what : "ask_admin";
   return (
     <Line status="waiting" name={isolated(name)} actions={[]} remark={<EndLine line={line} />}>
-      {p.left.why} {p.left.steps[step]}
+      {p.left.why} {needsNewSecret(line) ? t.private.sharedSecret.change : p.left.steps[step]}
     </Line>
   );
 }
@@ -145,8 +146,12 @@ export function statusOf(line: ChecklistLine): StepStatus {
   return cure.what === "keep_running" ? "trying" : "waiting";
 }
 
+const needsNewSecret = ({ cure, has_shared_secret }: ChecklistLine): boolean =>
+  cure.what === "found_anew" && has_shared_secret === true;
+
 /** `own` is the user's key. A line waits for their other devices too. */
 export function sentenceOf(line: ChecklistLine, own: AuthorId | undefined, t: Text): string {
+  if (needsNewSecret(line)) return t.private.sharedSecret.change;
   const p = t.devices.checklist;
   const { cure, heard, unheard, newcomers = [], open_invites } = line;
   if (open_invites !== undefined) return p.invites.open(open_invites.count);

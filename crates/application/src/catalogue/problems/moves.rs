@@ -40,6 +40,10 @@ problems! {
             "this invite leads to the topic from which you have moved to #{topic}",
             "この招待は、#{topic} へ移動する前のトピックのものです",
             remedy = MoveRemedy::MoveBack { topic: topic.clone() };
+        SharedSecretNotRecreated { topic: TopicName } => Refused,
+            "#{topic} cannot be recreated, because its machines join by a shared secret",
+            "#{topic} には共有シークレットで参加しているため、作り直せません",
+            remedy = MoveRemedy::ChangeSharedSecret;
         EarlierPost => Refused,
             "this message is from an earlier topic or direct message, and can only be read",
             "このメッセージは以前のトピックやダイレクトメッセージのものなので、読むことしかできません";
@@ -61,6 +65,9 @@ remedies! {
         AcceptInviteFirst =>
             "accept the owner's invite to the new topic first",
             "先に、所有者から届いた新しいトピックへの招待を受けてください";
+        ChangeSharedSecret =>
+            "on every machine, leave the topic and join with a new secret",
+            "すべてのマシンで退出し、新しいシークレットで参加し直してください";
         NameNewTopic =>
             "compare the safety words of each with the owner, and name the new topic",
             "それぞれの照合ワードを所有者と確かめ、新しいほうのトピックを指定してください";

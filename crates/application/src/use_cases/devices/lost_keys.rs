@@ -65,6 +65,8 @@ pub(crate) fn is_from_before(
 ///
 /// When the user removes a device, they are asked whether it had owner keys, and that answer counts. Without an answer,
 /// a device had the key only if it founded the topic or joined by means of that key.
+///
+/// In a topic with a shared secret no answer counts, because the device may have had the file with that secret.
 pub(crate) fn had_owner_key(
     record: &Record,
     device: DeviceId,
@@ -72,6 +74,10 @@ pub(crate) fn had_owner_key(
     own: &OwnKeys,
     is_here: bool,
 ) -> bool {
+    if own.has_shared_secret {
+        let mut keys = own.keys.values();
+        return keys.any(|key| is_from_before(record, key, device, removal));
+    }
     let Some(loss) = removal.loss else {
         return own.owners().any(|key| key.made_by == device);
     };

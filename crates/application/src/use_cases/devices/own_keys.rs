@@ -19,6 +19,8 @@ pub(crate) struct OwnKeys {
     pub(crate) keys: BTreeMap<MemberKey, OwnKey>,
     /// Whether another person has founded the topic, or has joined by means of its owner key.
     has_other_owner: bool,
+    /// Whether the topic's owner key follows from a shared secret.
+    pub(crate) has_shared_secret: bool,
 }
 
 /// One member key, and what the membership log says about it.
@@ -108,6 +110,7 @@ impl OwnKeys {
         }
         Self {
             has_other_owner: owners.iter().any(|key| !keys.contains_key(key)),
+            has_shared_secret: roster.has_shared_secret(),
             keys,
         }
     }
@@ -213,7 +216,7 @@ pub(crate) mod examples {
         let ids = (0..=u8::MAX).map(|n| MemberKey([n; 32]));
         OwnKeys {
             keys: ids.zip(keys).collect(),
-            has_other_owner: false,
+            ..OwnKeys::default()
         }
     }
 

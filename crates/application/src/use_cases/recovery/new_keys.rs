@@ -223,7 +223,8 @@ fn case(record: &Record, topic: &PrivateTopic, is_talk: bool, me: AuthorId) -> O
     // Skip a direct message that this person began. Its owner key is in every backup of theirs, so any full device may
     // have it, and `talks` begins the direct message anew instead.
     let is_own_talk = is_talk && (own.is_owner() || roster.has_owner_key);
-    if topic.is_of_devices() || is_own_talk {
+    // No new key helps against a stolen shared secret.
+    if topic.is_of_devices() || is_own_talk || own.has_shared_secret {
         return None;
     }
     let removed = record.removed.iter();

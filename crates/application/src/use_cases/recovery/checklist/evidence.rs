@@ -48,6 +48,7 @@ pub(super) fn has_line(record: &Record, topic: &PrivateTopic, me: DeviceId) -> b
     // If this device founded the topic, it cannot lack an older part of the membership log. If that log has no invite,
     // there is no other member, unless the lost device was able to invite one.
     let is_alone = topic.own.is_founded_by(|key| key.made_by == me)
+        && !topic.own.has_shared_secret
         && topic.own.keys.len() == 1
         && !statements.any(|one| matches!(one.act(), Act::Invite { .. }));
     let matters = |(device, removal): (&DeviceId, &Removal)| {

@@ -10,7 +10,7 @@ use crate::{
     Failure,
     catalogue::{
         Language,
-        problems::{MemberProblem, TalkProblem},
+        problems::{MemberProblem, MoveProblem, TalkProblem},
     },
     engine::{
         TopicHandle,
@@ -43,6 +43,10 @@ impl Running {
         let old = self.resolve_recreated(topic, name.as_ref()).await?;
         if old.visibility == Visibility::Public {
             return Err(Failure::not_private(&old.name));
+        }
+        let roster = self.engine.roster(old.id).await?;
+        if roster.is_some_and(|roster| roster.has_shared_secret()) {
+            return Err(MoveProblem::SharedSecretNotRecreated { topic: old.name }.into());
         }
         let talks = all_talks(self.stored.store.as_ref()).await?;
         if talks.iter().any(|talk| talk.topic == old.id) {
