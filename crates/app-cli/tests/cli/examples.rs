@@ -3,6 +3,9 @@
 //! They are taken from the files: a fenced block without a language holds commands, one marked
 //! `text` what a program prints. In a block with `$ ` only the lines behind it are commands, and an
 //! id in what the page shows stands for the one that came in its place.
+//!
+//! Commands that only the test needs stand in an HTML comment, between a line `<!-- set-up` and a
+//! line `-->`. They run at their place in the page, and the Japanese page does not repeat them.
 
 use std::{
     collections::HashMap,
@@ -108,16 +111,18 @@ struct Example {
     shown: Vec<String>,
 }
 
-/// The examples between the fences of a page.
+/// The examples between the fences of a page, and its hidden set-up commands.
 fn of_page(page: &str) -> Vec<Example> {
     let mut examples = Vec::new();
     let mut lines = page.lines();
     while let Some(line) = lines.next() {
-        let Some(language) = line.strip_prefix("```") else {
-            continue;
+        let (end, is_run) = match line.strip_prefix("```") {
+            Some(language) => ("```", language.is_empty()),
+            None if line == "<!-- set-up" => ("-->", true),
+            None => continue,
         };
-        let block: Vec<&str> = lines.by_ref().take_while(|line| *line != "```").collect();
-        if language.is_empty() {
+        let block: Vec<&str> = lines.by_ref().take_while(|line| *line != end).collect();
+        if is_run {
             examples.extend(of_block(&block));
         }
     }
@@ -553,4 +558,12 @@ fn a_block_is_read_as_its_reader_does() {
         example("four &&\n  five", &["six"]),
     ];
     assert_eq!(of_page(page), expected);
+}
+
+#[test]
+fn hidden_set_up_runs_in_its_place_and_needs_no_translation() {
+    let page = "```\none\n```\n<!-- set-up\ntwo --yes\n-->\n<!--\na remark\n-->\n```\nthree\n```\n";
+    let run: Vec<String> = of_page(page).into_iter().map(|it| it.command).collect();
+    assert_eq!(run, ["one", "two --yes", "three"]);
+    assert_eq!(commands_of(page), ["one", "three"]);
 }
