@@ -5,13 +5,14 @@ import { newMock, SCENE, topicId } from "./ipc/mock";
 import { addAlbum } from "./ipc/mock/album";
 import { addTheftLines, losePhone } from "./ipc/mock/devices";
 import { addFamily, FAMILY, KEN_TALK } from "./ipc/mock/family";
+import { inviteKen, letKenIn } from "./ipc/mock/first-topic";
 import { addLeft } from "./ipc/mock/leaving";
 import { IN_USE, PROPOSED } from "./ipc/mock/mailbox";
 import { ANEW, REQUESTS } from "./ipc/mock/talks";
 import { arriveWrite, written } from "./ipc/mock/entries";
 import { arrive } from "./ipc/mock/world";
 import { MINATO, PRIYA } from "./ipc/mock/people";
-import { enterFirst } from "./ipc/mock/private";
+import { enterFirst, TICKET } from "./ipc/mock/private";
 import { mount } from "./mount";
 import { loadScreens } from "./screens/deferred";
 import { enterBrowser } from "./screens/shell/browser";
@@ -54,6 +55,7 @@ if (wanted.has("sealed")) {
   mock.world.scene.keys = { kind: "type_passphrase", vault, passphrase_file: null };
 }
 if (wanted.has("first-member")) enterFirst(mock.world);
+if (wanted.has("invited")) inviteKen(mock.world);
 if (wanted.has("requests")) mock.world.requests = [...REQUESTS];
 if (wanted.has("anew")) mock.world.requests = [ANEW];
 if (wanted.has("lost")) losePhone(mock.world);
@@ -100,6 +102,8 @@ if (wanted.has("browser")) {
 Object.assign(window, {
   mock,
   arrive: arrive.bind(null, mock.world),
+  ticket: TICKET,
+  letKenIn: letKenIn.bind(null, mock.world),
   writeElsewhere: () => {
     const at = Date.parse("2026-05-14T09:42:05+09:00");
     const value = '{"time":"13:30","place":"出町柳 改札"}';

@@ -2,6 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { decoded, encoded, type Pixels } from "./png";
+import { WALK_THROUGH } from "./walk-through";
 
 const IMAGES = join(import.meta.dirname, "../../docs/images");
 /** Around and between the screens of a phone. */
@@ -9,12 +10,13 @@ const MARGIN_PX = 24;
 const GROUND = Buffer.from([0xc9, 0xcc, 0xc6]);
 
 /** Each image, and the pictures that it shows from left to right. */
-const SOURCES = {
+const SOURCES: Record<string, string[]> = {
   "desktop-en": ["family-light"],
   "desktop-ja": ["family-dark-ja"],
   "entries-en": ["entries-light"],
   "phone-en": ["phone-list-light", "phone-conversation-light", "phone-members-light"],
   "phone-ja": ["phone-list-dark-ja", "phone-conversation-dark-ja", "phone-sheet-dark-ja"],
+  ...Object.fromEntries(WALK_THROUGH.map(({ name }) => [name, [name]])),
 };
 
 function sideBySide(screens: Pixels[]): Pixels {

@@ -5,6 +5,7 @@ import { expect, test, type Locator, type Page } from "@playwright/test";
 import { violationsOn } from "./axe";
 import { DEFERRED_MS, open } from "./scene";
 import { takePicture } from "./screenshot";
+import { WALK_THROUGH } from "./walk-through";
 
 const WIDE = { width: 1280, height: 800 };
 const LARGE = { width: 1920, height: 1080 };
@@ -771,6 +772,7 @@ const PICTURES: readonly Picture[] = [
   { name: "join-light-ja", query: "lang=ja", size: NARROW, steps: press("Control+N") },
   { name: "browsers-light", query: "family", steps: phoneCode },
   { name: "shortcuts-light", query: "", steps: press("F1") },
+  ...WALK_THROUGH,
 ];
 
 test.beforeAll(() => {

@@ -3,6 +3,7 @@ import { basename, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { packed, PICTURES, SHIFT_MAX } from "../pack";
 import { decoded, encoded } from "../png";
+import { WALK_THROUGH } from "../walk-through";
 
 const BYTES_MAX = 170_000;
 
@@ -21,7 +22,7 @@ describe("a kept picture", () => {
     const isTaken = (name: string) =>
       name.startsWith("phone-")
         ? phone.includes(`check(page, "${name.slice("phone-".length)}")`)
-        : desktop.includes(`name: "${name}"`);
+        : desktop.includes(`name: "${name}"`) || WALK_THROUGH.some((one) => one.name === name);
     const names = readdirSync(PICTURES).map((file) => basename(file, ".png"));
     expect(names.filter((name) => !isTaken(name))).toEqual([]);
   });

@@ -221,7 +221,6 @@ function rosterOf(world: World, topic: string): Roster {
 export const TICKET =
   "kukuri1ptgz6jfebzsdoxrlgqnbqrmktsxfvyplp6rftastm23s34kotqcfc5r6vjme2m4rlw3umugdorphvls5bcwfsubusuj2esm4siqykvaxc5kxxsg4n3nhdddkjc7puchs2m6mp427co24p3n7mccqqpno2qjuduhzc7yf3nkvs6u2nrvz7ermczirdk56zynankaqhzyodmkv64bfch7qicxfatwef5yntyo7zg";
 const ticketFor = (invite: string) => `${TICKET}${invite.replace(/[^a-f2-7]/g, "")}`;
-const WORDS = "harbour maple ticket seven lantern";
 
 /** Stands in for the parser of Rust. */
 function secretIn(text: string): FoundSecret | null {
@@ -287,7 +286,7 @@ export function privateAnswers(world: World): Answers {
     if (!ticket.toLowerCase().includes(TICKET))
       fail("ticket", "the ticket is damaged or incomplete");
     const expires_at = "2026-05-15T00:44:00.000Z";
-    return { topic: "boat-share", inviter: MIKA, once: true, expires_at, words: WORDS };
+    return { ...world.invitedTo, once: true, expires_at, words: world.safetyWords };
   };
   return {
     "topic.create": ({ name }) => {
@@ -306,12 +305,19 @@ export function privateAnswers(world: World): Answers {
         expires_at,
         used_by: [],
         label,
-        words: WORDS,
+        words: world.safetyWords,
         is_closed: false,
       });
       recordChange(world, topic);
       const has_meeting_place = !world.isOffline;
-      return { ticket: ticketFor(id), id, once, expires_at, words: WORDS, has_meeting_place };
+      return {
+        ticket: ticketFor(id),
+        id,
+        once,
+        expires_at,
+        words: world.safetyWords,
+        has_meeting_place,
+      };
     },
     save_invite: () => "~/Downloads/kukuri-kobo-homelab.invite",
     "ticket.preview": ({ ticket }) => claimsOf(ticket),

@@ -23,7 +23,7 @@ import { DEVICES } from "./devices";
 import { meshLabWrites } from "./entries";
 import { newFileWorld, type FileWorld } from "./files";
 import { topicId } from "./ids";
-import { AYA, OWN_DEVICE } from "./people";
+import { AYA, MIKA, OWN_DEVICE } from "./people";
 import { generated, HUGE, made, meshLab } from "./posts";
 import { addPrivate, type Roster } from "./private";
 import { mockError } from "./errors";
@@ -148,6 +148,9 @@ export type World = {
   inboxMarks: { until: number; ids: string[] };
   /** Who belongs to the private topics. */
   rosters: Map<string, Roster>;
+  /** What every invite says of itself. */
+  invitedTo: { topic: string; inviter: AuthorView };
+  safetyWords: string;
   /** One's own devices. */
   devices: OwnDeviceView[];
   checklist: ChecklistView;
@@ -234,6 +237,8 @@ export function newWorld(scene: Scene, emit: World["emit"]): World {
     nicknames: new Map(),
     inboxMarks: { until: 0, ids: [] },
     rosters: new Map(),
+    invitedTo: { topic: "boat-share", inviter: MIKA },
+    safetyWords: "harbour maple ticket seven lantern",
     devices: scene.hasPrivate ? [...DEVICES] : [],
     checklist: {
       removed: [],
