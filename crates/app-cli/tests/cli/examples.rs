@@ -4,6 +4,8 @@
 //! `text` what a program prints. In a block with `$ ` only the lines behind it are commands, and an
 //! id in what the page shows stands for the one that came in its place.
 //!
+//! A page may show only some lines of the output. Those that the README shows must really come.
+//!
 //! Commands that only the test needs stand in an HTML comment, between a line `<!-- set-up` and a
 //! line `-->`. They run at their place in the page, and the Japanese page does not repeat them.
 
@@ -179,6 +181,8 @@ struct Reader {
     /// The ids that came in place of those that the page shows.
     ids: HashMap<String, String>,
     behind: Vec<Group>,
+    /// Whether each line that the page shows must be in the output.
+    checks_output: bool,
 }
 
 /// A process with all that it started; it ends with this.
@@ -201,7 +205,7 @@ impl Drop for Group {
 }
 
 impl Reader {
-    fn new() -> Self {
+    fn new(checks_output: bool) -> Self {
         // A reader's profile is not in the folder that `Home` would prepare.
         let home = Home::at_full_cost();
         key_file::write_cheap(&home.beside(DEFAULT_PROFILE));
@@ -228,6 +232,7 @@ impl Reader {
             exported: Vec::new(),
             ids: HashMap::new(),
             behind: Vec::new(),
+            checks_output,
         }
     }
 
@@ -269,9 +274,9 @@ impl Reader {
     /// Runs an example; an error says how it ended otherwise than the page tells.
     fn run(&mut self, example: &Example) -> Result<(), String> {
         let mut command = example.command.clone();
-        // No member will come to fetch a file, for which the command would wait half a minute.
+        // Unless a node runs, no member comes to fetch a file, and the command would wait half a minute.
         let sends_file = command.contains("--attach") || command.contains("--file manual.pdf");
-        if sends_file && !command.contains("--wait") {
+        if sends_file && self.behind.is_empty() && !command.contains("--wait") {
             command = command
                 .replacen("kukuri post", "kukuri post --wait 0", 1)
                 .replacen("kukuri kv put", "kukuri kv put --wait 0", 1);
@@ -336,6 +341,11 @@ impl Reader {
         if !is_right {
             return Err(format!("{command}\n{status}: {said:#?}"));
         }
+        if self.checks_output
+            && let Some(line) = first_missing(&example.shown, &said)
+        {
+            return Err(format!("{command}\ndoes not print \"{line}\": {said:#?}"));
+        }
         self.learn_ids(&example.shown, &said);
         Ok(())
     }
@@ -389,6 +399,16 @@ fn lasts(command: &str) -> bool {
     parts.iter().any(|part| command.contains(part))
 }
 
+/// The first line that a page shows and the program did not print. Sizes in brackets may differ.
+fn first_missing<'a>(shown: &'a [String], said: &[String]) -> Option<&'a String> {
+    fn without_size(line: &str) -> &str {
+        line.split_once(" (").map_or(line, |(before, _)| before)
+    }
+    shown
+        .iter()
+        .find(|line| !said.iter().any(|it| without_size(it) == without_size(line)))
+}
+
 /// The words of eight hexadecimal digits that stand for something.
 fn ids_in(lines: &[String]) -> Vec<String> {
     let words = lines.iter().flat_map(|line| line.split_whitespace());
@@ -402,6 +422,7 @@ struct Reading {
     /// The topics that they have joined before.
     joined: &'static [&'static str],
     examples: Vec<Example>,
+    checks_output: bool,
 }
 
 impl Reading {
@@ -409,7 +430,7 @@ impl Reading {
     fn failures(self) -> Vec<String> {
         let name = &self.name;
         assert!(!self.examples.is_empty(), "{name} has no examples");
-        let mut reader = Reader::new();
+        let mut reader = Reader::new(self.checks_output);
         let join = self.joined.iter().map(|topic| Example {
             command: format!("kukuri topic join {topic}"),
             shown: Vec::new(),
@@ -476,6 +497,7 @@ fn slow_those_of_the_readme_and_the_guide_run() {
         name: path.display().to_string(),
         joined: &[],
         examples: of_page(&fs::read_to_string(&path).expect("readable")),
+        checks_output: path.ends_with("README.md"),
     });
     // One of the pages is a list of the others.
     let readings = readings.filter(|reading| !reading.examples.is_empty());
@@ -494,6 +516,7 @@ fn slow_those_of_the_help_run() {
         // The topics of which the help speaks. Its examples are for members.
         joined: &["lobby", "home-lab"],
         examples,
+        checks_output: false,
     });
     assert_all_run(&failures(readings.collect()));
 }
@@ -558,6 +581,14 @@ fn a_block_is_read_as_its_reader_does() {
         example("four &&\n  five", &["six"]),
     ];
     assert_eq!(of_page(page), expected);
+}
+
+#[test]
+fn a_shown_line_must_be_printed_but_its_size_may_differ() {
+    let said = ["copying", "saved a.jpg (1 kB)"].map(str::to_owned);
+    let shown = ["saved a.jpg (213 kB)", "everybody has it"].map(str::to_owned);
+    assert_eq!(first_missing(&shown[..1], &said), None);
+    assert_eq!(first_missing(&shown, &said), Some(&shown[1]));
 }
 
 #[test]
