@@ -17,7 +17,7 @@ use kukuri_application::{
     catalogue::{
         Words,
         problems::{FrontEndProblem, UserFileProblem},
-        size::size_text,
+        size::limit_text,
     },
     client::{FileForm, Playback},
     ports::{Crop, NoPicture},
@@ -209,7 +209,7 @@ impl DraftFiles {
         room: usize,
     ) -> Result<Attached, AppError> {
         if bytes.len() as u64 > PICTURE_BYTES_MAX {
-            let limit = size_text(PICTURE_BYTES_MAX);
+            let limit = limit_text(PICTURE_BYTES_MAX);
             return Err(AppError::of(FrontEndProblem::PasteTooLarge { limit }));
         }
         client.check_disk(bytes.len() as u64).await?;

@@ -7,7 +7,7 @@ use std::{io, path::Path};
 
 use kukuri_application::catalogue::problems::{AttachmentProblem, UserFileProblem};
 use kukuri_domain::file::{MediaType, safe_name};
-use kukuri_node::size::size_text;
+use kukuri_node::size::limit_text;
 use tokio::{fs::File, io::AsyncReadExt as _};
 
 use crate::AppError;
@@ -29,7 +29,7 @@ pub async fn read(path: &Path) -> Result<Vec<u8>, AppError> {
     let file = File::open(path).await.map_err(unreadable)?;
     let size = file.metadata().await.map_err(unreadable)?.len();
     if size > BYTES_MAX {
-        let limit = size_text(BYTES_MAX);
+        let limit = limit_text(BYTES_MAX);
         return Err(AppError::of(AttachmentProblem::TooLargeToPlay { limit }));
     }
     let mut file = file.take(size);

@@ -751,10 +751,10 @@ const POST_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "kukuri scales a large picture down, and takes out where, when and with which camera it was\n\
          taken. A HEIC loses only its location. kukuri asks before it sends a location. Members fetch\n\
-         files from your node, so keep it running until somebody has them. A file has up to 4.2 GB.",
+         files from your node, so keep it running until somebody has them. A file has up to 4 GB.",
         "大きい画像は縮小し、撮影場所、日時、カメラの情報を取り除く。HEIC からは撮影場所だけを\n\
          取り除く。撮影場所が残るファイルは、送る前に確認する。メンバーはファイルを自分の\n\
-         ノードから取得するので、誰かが受け取るまでノードを動かしておく。ファイルは一つ 4.2 GB まで。",
+         ノードから取得するので、誰かが受け取るまでノードを動かしておく。ファイルは一つ 4 GB まで。",
     ),
     Examples(&[
         "kukuri topic join lobby",

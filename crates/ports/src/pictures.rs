@@ -132,8 +132,8 @@ impl NoPicture {
                 "HEIC は表示できないため、先に JPEG で保存してください",
             ),
             Self::TooLarge => Words::new(
-                "kukuri shows pictures of up to 33 MB and 50 megapixels",
-                "表示できるのは 33 MB、5,000 万画素までです",
+                "kukuri shows pictures of up to 32 MB and 50 megapixels",
+                "表示できるのは 32 MB、5,000 万画素までです",
             ),
             Self::Damaged => Words::new("the picture is damaged", "画像が壊れています"),
         }

@@ -76,7 +76,7 @@ it("pictures share rows", () => {
 
 it("sizes are decimal, and a part has the unit of its whole", () => {
   const sizes = [999, 2150, 403_999, 999_999, 4 * 2 ** 30].map(sizeOf).join();
-  expect(sizes.replaceAll("\u00a0", " ")).toBe("999 B,2.1 kB,403 kB,999 kB,4.2 GB");
+  expect(sizes.replaceAll("\u00a0", " ")).toBe("999 B,2.1 kB,403 kB,999 kB,4 GB");
   expect(sizesOf(310_000, 86_000_000)).toEqual(["0", "86\u00a0MB"]);
 });
 

@@ -92,7 +92,8 @@ const UNITS = [
 /** A part and its whole in the unit of the whole: ["240", "403 kB"]. */
 export function sizesOf(part: number, whole: number): [part: string, whole: string] {
   const [per, unit] = UNITS.find(([least]) => whole >= least) ?? [1, "B"];
-  const steps = whole < 10 * per ? 10 : 1;
+  // From 4 GB on there are no tenths, as in the terminal, so that a quota of 5 GiB reads "5 GB".
+  const steps = whole < Math.min(10 * per, 4e9) ? 10 : 1;
   const number = (bytes: number) => String(Math.floor((bytes * steps) / per) / steps);
   return [number(part), `${number(whole)}\u00a0${unit}`];
 }

@@ -363,8 +363,8 @@ export const en = {
     keyMissing: "Type a key first.",
     keyTooLong: (n: number) => `Too long: ${grouped(n)} of at most 256 bytes.`,
     value: "Value",
-    valueHelp: (size: string) => `${size} of at most 65.5 kB. Everybody in the topic can read it.`,
-    valueTooLong: (size: string) => `Too long: ${size} of at most 65.5 kB.`,
+    valueHelp: (size: string) => `${size} of at most 64 kB. Everybody in the topic can read it.`,
+    valueTooLong: (size: string) => `Too long: ${size} of at most 64 kB.`,
     binaryReplaced: (size: string) =>
       `The current value is binary (${size}). Your text replaces it.`,
     typeFirst: "Type the text that replaces it.",

@@ -179,7 +179,7 @@ export const filesEn = {
       asked: "Nothing",
     },
     modeHelp: {
-      auto: "Up to 104 MB in private topics. In public topics up to 4 MB when you see the message, and only from your contacts. Less through a relay or on a metered connection.",
+      auto: "Up to 100 MB in private topics. In public topics up to 4 MB when you see the message, and only from your contacts. Less through a relay or on a metered connection.",
       private:
         "Makes this device an archive of your private topics, also of muted people’s files. Public topics keep their limit.",
       all: "Also strangers’ files in public topics. Never the files of muted people.",

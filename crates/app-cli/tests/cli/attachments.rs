@@ -199,11 +199,11 @@ fn slow_wrong_input_is_refused_and_posts_nothing() {
         #[cfg(unix)]
         ("post lobby --attach /dev/stdin", 8, "/dev/stdin"),
         ("post lobby --attach empty", 9, "empty"),
-        ("post lobby --attach huge", 9, "4.2 GB"),
+        ("post lobby --attach huge", 9, "4 GB"),
         (&eleven, 9, "10"),
         (&long, 9, "000"),
         ("post nowhere --attach a", 8, "#nowhere"),
-        ("kv put lobby key --file huge", 9, "4.2 GB"),
+        ("kv put lobby key --file huge", 9, "4 GB"),
         ("file get lobby last", 8, "no message in"),
         ("file get lobby", 2, "ID[/N]"),
         ("file get lobby --key none", 8, "none"),

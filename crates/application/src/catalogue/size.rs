@@ -3,6 +3,9 @@
 //! The units are powers of 1000, as on phones and on the labels of disks. The configuration reads "5 GB" the same way.
 
 /// Formats a size as "640 kB", "1.2 MB" or "1 GB". A part of a kB counts as a whole one.
+///
+/// From 4 GB on, only whole gigabytes are shown. The default quota of 5 GiB then reads "5 GB", and so do the files that
+/// fill it.
 pub fn size_text(bytes: u64) -> String {
     const KB: u64 = 1_000;
     const UNITS: [(u64, &str); 3] = [(KB.pow(4), "TB"), (KB.pow(3), "GB"), (KB.pow(2), "MB")];
@@ -13,7 +16,16 @@ pub fn size_text(bytes: u64) -> String {
     // Round down, so that a size below its limit never seems to have reached it.
     match (bytes / unit, bytes % unit * 10 / unit) {
         (whole, 0) => format!("{whole} {name}"),
+        (whole @ 4.., _) if *name == "GB" => format!("{whole} {name}"),
         (whole, tenth) => format!("{whole}.{tenth} {name}"),
+    }
+}
+
+/// Formats a fixed limit by its round number, as the guide does: 32 MiB as "32 MB". This never promises too much.
+pub fn limit_text(bytes: u64) -> String {
+    match bytes >> 20 {
+        0 => size_text((bytes >> 10) * 1_000),
+        mebibytes => size_text(mebibytes * 1_000_000),
     }
 }
 
@@ -31,10 +43,18 @@ mod tests {
             (1_234_567, "1.2 MB"),
             (999_999_999, "999.9 MB"),
             (1 << 30, "1 GB"),
-            (4 << 30, "4.2 GB"),
+            (3_999_999_999, "3.9 GB"),
+            (4 << 30, "4 GB"),
+            (5 << 30, "5 GB"),
             (1 << 50, "1125.8 TB"),
         ] {
             assert_eq!(size_text(bytes), text);
         }
+    }
+
+    #[test]
+    fn a_limit_is_round() {
+        assert_eq!(limit_text(30 << 10), "30 kB");
+        assert_eq!(limit_text(256 << 20), "256 MB");
     }
 }

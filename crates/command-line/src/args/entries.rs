@@ -283,9 +283,9 @@ pub struct PutArgs {
     #[arg(help = pick("The key: 1 to 256 bytes of UTF-8", "キー。UTF-8 で 1 から 256 バイト"))]
     pub key: String,
     #[arg(help = pick(
-        "The value, up to 65.5 kB ('' is an empty one); leave it out or write - to read standard \
+        "The value, up to 64 kB ('' is an empty one); leave it out or write - to read standard \
          input, byte for byte",
-        "値。65.5 kB まで。'' で空の値。- または省略で、標準入力をそのまま読む",
+        "値。64 kB まで。'' で空の値。- または省略で、標準入力をそのまま読む",
     ))]
     #[arg(conflicts_with = "file", allow_negative_numbers = true)]
     pub value: Option<String>,
@@ -400,9 +400,9 @@ const PUT_EXAMPLES: AfterHelp = AfterHelp(&[
          自分のノードが動き、ほかのメンバーがオンラインになったときに送られる。",
     ),
     Text(
-        "More than 65.5 kB from a file or from standard input become a file of up to 4.2 GB. Members fetch it from\n\
+        "More than 64 kB from a file or from standard input become a file of up to 4 GB. Members fetch it from\n\
          your node, so keep that running until somebody has it.",
-        "ファイルや標準入力の値が 65.5 kB を超えると、ファイル（4.2 GB まで）として保存する。メンバーは自分の\n\
+        "ファイルや標準入力の値が 64 kB を超えると、ファイル（4 GB まで）として保存する。メンバーは自分の\n\
          ノードから取得するので、誰かが受け取るまでノードを動かしておく。",
     ),
     Text(

@@ -33,7 +33,7 @@ pub struct FileId {
 
 /// Why a text names no file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
-#[error("a file's id is 64 hexadecimal digits, a hyphen and a size of up to 4.2 GB")]
+#[error("a file's id is 64 hexadecimal digits, a hyphen and a size of up to 4 GB")]
 pub struct FileIdError;
 
 impl FileId {

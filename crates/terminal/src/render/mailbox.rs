@@ -20,7 +20,7 @@ use kukuri_application::{
 use kukuri_domain::{UnixMs, limits::PARCEL_EVENTS_BYTES_MAX, mailbox::RelayUrl};
 use kukuri_node::{
     client::mailbox::{in_use, unopened_talk},
-    size::size_text,
+    size::limit_text,
 };
 
 use super::{
@@ -474,7 +474,7 @@ pub fn not_deposited(mailbox: &MailboxView) -> String {
         reasons.push(say!(
             "what has more than {size}, or finds no room there, waits for a member",
             "{size} を超えるものや入りきらないものは、メンバーがオンラインになるまで待機します",
-            size = size_text(PARCEL_EVENTS_BYTES_MAX as u64)
+            size = limit_text(PARCEL_EVENTS_BYTES_MAX as u64)
         ));
     }
     let lines = [head].into_iter().chain(reasons);

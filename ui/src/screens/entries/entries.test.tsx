@@ -330,7 +330,7 @@ describe("writing", () => {
       target: { value: "あ".repeat(21_846) },
     });
     await app.user.click(screen.getByRole("button", { name: "Write" }));
-    expect(dialog().getByRole("alert")).toHaveTextContent("65.5 kB of at most 65.5 kB");
+    expect(dialog().getByRole("alert")).toHaveTextContent("65.5 kB of at most 64 kB");
     expect(sent(app)).toEqual([]);
   });
 

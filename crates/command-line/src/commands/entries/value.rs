@@ -223,8 +223,8 @@ async fn spool(
     if bytes > FILE_BYTES_MAX {
         let Words { en, ja } = name;
         let message = words!(
-            "a file has at most 4.2 GB, {en} has more",
-            "{ja}はファイルの上限の 4.2 GB を超えています"
+            "a file has at most 4 GB, {en} has more",
+            "{ja}はファイルの上限の 4 GB を超えています"
         );
         return Err(Failure::new(Code::FileTooLarge, message));
     }
