@@ -118,7 +118,10 @@ mod tests {
         assert_eq!(error.code, "refused");
         assert_eq!(error.problem.kind, "not_an_admin");
         assert_eq!(error.problem.words.ja, "これができるのは管理者だけです");
-        assert_eq!(error.remedy.expect("a remedy").words.en, "see who may");
+        assert_eq!(
+            error.remedy.expect("a remedy").words.en,
+            "see who has which role"
+        );
     }
 
     #[test]

@@ -41,7 +41,7 @@ pub struct SearchQuery {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
 pub enum SearchQueryError {
     /// White space and punctuation only.
-    #[error("there is no word in it to search for")]
+    #[error("a search needs at least one word")]
     NoWord,
     /// Longer than [`QUERY_CHARS_MAX`].
     #[error("a search has at most {QUERY_CHARS_MAX} characters, this one has {0}")]

@@ -120,13 +120,16 @@ mod tests {
 
     #[test]
     fn an_error_says_what_is_so_and_what_to_do() {
-        let message = Words::new("the vault needs a passphrase", "パスフレーズが必要です");
+        let message = Words::new(
+            "a passphrase is needed to open your keys",
+            "パスフレーズが必要です",
+        );
         let failure = Failure::new(Code::Vault, message)
             .detail("there is no terminal to ask on")
             .hint("see kukuri --help", "kukuri --help をご覧ください");
         assert_eq!(
             shown(&failure),
-            "error: the vault needs a passphrase\n  there is no terminal to ask on\n  do: see kukuri --help\n"
+            "error: a passphrase is needed to open your keys\n  there is no terminal to ask on\n  do: see kukuri --help\n"
         );
     }
 
@@ -163,7 +166,7 @@ mod tests {
         let line: serde_json::Value = serde_json::from_str(&json(&failure)).expect("JSON");
         let expected = json!({
             "code": "refused",
-            "message": "#lobby was a private topic here; nothing was joined; with --public you join \
+            "message": "#lobby was a private topic of yours, so nothing was joined; with --public you join \
                         the public topic of this name, which strangers can read",
             "hint": "see your topics: kukuri topic list; to come back, ask for an invite: kukuri topic accept",
             "problem": { "kind": "was_private", "topic": "#lobby" },

@@ -239,7 +239,7 @@ fn key(remedy: &KeyRemedy) -> Spelling {
     use KeyRemedy::*;
     match remedy {
         MakeIdentity => Instead(
-            "join a topic to make one (kukuri join lobby), or import your own key (kukuri identity import)",
+            "join a topic to create an account (kukuri join lobby), or import your own key (kukuri identity import)",
             "トピックに参加すると作られます（kukuri join lobby）。手持ちの鍵も取り込めます（kukuri identity import）",
         ),
         RestoreVault | LogInToKeyring => OTHER_PROFILE,

@@ -13,7 +13,7 @@ const ERROR: AppError = {
   problem: { kind: "no_request", words: { en: "no request", ja: "申し込みがありません" } },
   note: { en: "kukuri changed nothing", ja: "変更していません" },
   details: ["cannot read /a/b"],
-  remedy: { kind: "open_inbox", words: { en: "see which there are", ja: "確かめてください" } },
+  remedy: { kind: "open_inbox", words: { en: "check your inbox", ja: "確かめてください" } },
 };
 
 async function show(language: Language, title?: string) {
@@ -24,7 +24,7 @@ async function show(language: Language, title?: string) {
 }
 
 it.each([
-  ["en", "No requestSee which there are.kukuri changed nothing. cannot read /a/b"],
+  ["en", "No requestCheck your inbox.kukuri changed nothing. cannot read /a/b"],
   ["ja", "申し込みがありません確かめてください。変更していません。 /a/b"],
 ] as const)("shows problem, remedy, note and causes in %s", async (language, text) => {
   expect(await show(language)).toContain(text);

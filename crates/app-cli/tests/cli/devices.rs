@@ -154,7 +154,10 @@ fn slow_a_device_is_not_added_by_wrong_input() {
     let phone = Home::new();
     says(&laptop, &["topic", "join", "lobby"]).check(0, &[]);
     let argument = ["device", "accept", "kukuridevice1abcdef"];
-    says(&phone, &argument).check(2, &["a pairing code is a secret", "kukuri device accept"]);
+    says(&phone, &argument).check(
+        2,
+        &["a pairing code on the command line", "kukuri device accept"],
+    );
     accept(&phone, "").check(2, &["there is no invite"]);
     accept(&phone, "four words of mine").check(9, &["kukuridevice1"]);
 
@@ -220,7 +223,7 @@ fn slow_a_limited_device_becomes_full_and_its_loss_needs_the_checklist() {
     assert!(list().contains("[ ] #family"), "{}", list());
 
     let (adding, text) = ticket(&laptop);
-    accept(&phone, &text).check(9, &["refuses this one"]);
+    accept(&phone, &text).check(9, &["refused to pair"]);
     adding.end().check(9, &["cannot be paired again"]);
 
     // It turns up, and its user erases it.

@@ -167,7 +167,7 @@ fn slow_a_line_of_ten_megabytes_is_refused_and_the_next_one_posted() {
     let mut input = vec![b'x'; 10_000_000];
     input.extend_from_slice(b"\nafter\n");
     let said = run_with_bytes(&mut home.kukuri(&["join", "lobby"]), &input);
-    said.check(9, &["at most 131072", "1 line could not be sent"]);
+    said.check(9, &["the limit is 131072", "1 line could not be sent"]);
     assert!(said.out.contains("after"), "{} bytes", said.out.len());
     assert!(said.out.len() < 10_000, "{} bytes", said.out.len());
 }

@@ -182,7 +182,7 @@ fn slow_a_refused_ticket_counts_for_nothing_after_a_restart() {
     let used = ticket(&mika, &["--once", "--label", "for Oma"]);
     accept(&named("oma"), &used, &[]).check(0, &[]);
     let ken = named("ken");
-    accept(&ken, &used, &[]).check(9, &["who has used it"]);
+    accept(&ken, &used, &[]).check(9, &["has already been used"]);
     let _ken = up(&ken);
     assert_eq!(topics(&ken), [""; 0]);
     assert_eq!(members(&mika)["members"].as_array().map(Vec::len), Some(2));

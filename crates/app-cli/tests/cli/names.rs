@@ -37,7 +37,7 @@ fn check_reserved_names_join_nothing(node: Node) {
         let joined = says(&home, &["topic", "join", name]);
         joined.check(REFUSED, &["nothing was joined"]);
         let posted = says(&home, &["post", name, "door code"]);
-        posted.check(NOT_FOUND, &["is not joined"]);
+        posted.check(NOT_FOUND, &["you have not joined"]);
         for said in [chat, joined, posted] {
             assert!(!said.err.contains("topic join"), "{said:?}");
         }

@@ -73,8 +73,8 @@ fn slow_a_line_that_is_too_long_is_refused_and_the_others_are_posted() {
     said.check(
         9,
         &[
-            "the message has 200",
-            "at most 131072",
+            "it has 200",
+            "the limit is 131072",
             "1 line could not be sent",
         ],
     );

@@ -274,7 +274,10 @@ fn slow_a_ticket_for_one_lets_no_second_person_in() {
         )
     };
     accept().check(0, &[]);
-    accept().check(9, &["the invite was for one person, who has used it"]);
+    accept().check(
+        9,
+        &["the invite was for one person, and has already been used"],
+    );
 }
 
 #[test]
@@ -311,7 +314,7 @@ fn slow_a_ticket_is_never_an_argument_and_says_what_is_wrong_with_it() {
         let args = [&["topic", "accept"], args].concat();
         run(&mut home.kukuri(&args), input)
     };
-    accept(&["kukuri1abcdef", "--yes"], "").check(2, &["a pairing code is a secret"]);
+    accept(&["kukuri1abcdef", "--yes"], "").check(2, &["a pairing code on the command line"]);
     accept(&["--yes", "-"], "").check(2, &["there is no invite"]);
     accept(&["--yes", "-"], "hello").check(9, &["an invite begins with"]);
     accept(&["--yes", "-"], "kukuri1abcdef").check(9, &["damaged or incomplete"]);

@@ -71,8 +71,8 @@ fn slow_the_first_line_that_fails_ends_a_pipe_with_its_exit_code() {
                 9,
                 "the key 'a' is at revision",
             ),
-            ("use nowhere", 8, "#nowhere is not joined"),
-            ("post ''", 9, "an empty message is not sent"),
+            ("use nowhere", 8, "you have not joined #nowhere"),
+            ("post ''", 9, "an empty message cannot be sent"),
         ] {
             shell(&scene, &[], line).check(code, &[part, "line 1: "]);
         }

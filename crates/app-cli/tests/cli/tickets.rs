@@ -85,13 +85,13 @@ fn slow_a_secret_in_the_wrong_place_is_named_and_never_repeated() {
             &["topic", "accept", &sentence],
             "",
             2,
-            "a pairing code is a secret",
+            "a pairing code on the command line",
         ),
         (
             &["topic", "owner", "family", "--from", key.trim()],
             "",
             2,
-            "an owner key is a secret",
+            "an owner key on the command line",
         ),
         (&["join", ticket], "", 2, "kukuri topic accept"),
         (

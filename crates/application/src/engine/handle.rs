@@ -124,7 +124,7 @@ pub struct Posted {
 #[derive(Debug, Error)]
 pub enum PostError {
     /// The message has no text and no file.
-    #[error("an empty message is not sent")]
+    #[error("an empty message cannot be sent")]
     Empty,
     /// The event to reply to, react to, edit or delete is not in the topic.
     #[error("there is no event {0} here")]

@@ -66,7 +66,7 @@ pub(super) const TIMER_EXAMPLES: AfterHelp = AfterHelp(&[
         "Any member can set the timer of a private topic, a direct message or notes. It applies to later messages,\n\
          and counts from sending. A message reaches only those who fetch it in that time, so choose a day only with\n\
          a mailbox or a node that is always on.",
-        "非公開トピック、トーク、メモのタイマーは、どのメンバーでも設定できます。設定後のメッセージが対象で、時間は\n\
+        "非公開トピック、ダイレクトメッセージ、メモのタイマーは、どのメンバーでも設定できます。設定後のメッセージが対象で、時間は\n\
          送信時から数えます。期限までに受信しなかった人には届かないため、1 日にするのは、メールボックスか常時稼働の\n\
          ノードがある場合だけにしてください。",
     ),

@@ -334,7 +334,7 @@ fn chosen(
         }
         if meant.len() > 1 && digits != "all" {
             let message = words!(
-                "'{digits}' fits more than one device",
+                "'{digits}' matches more than one device",
                 "'{digits}' は複数のデバイスに当てはまります"
             );
             return Err(Failure::new(Code::Ambiguous, message)

@@ -310,7 +310,7 @@ fn find<'a, T>(
         }
         _ => {
             let message = words!(
-                "'{text}' fits more than one device",
+                "'{text}' matches more than one device",
                 "'{text}' は複数のデバイスに当てはまります"
             );
             Err(Failure::new(Code::Ambiguous, message).hint(

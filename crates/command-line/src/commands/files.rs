@@ -498,7 +498,7 @@ fn listed_as(mut files: Vec<ForgottenView>, named: &str) -> Result<Vec<Forgotten
             Failure::new(
                 Code::Ambiguous,
                 words!(
-                    "{digits} fits more than one file",
+                    "{digits} matches more than one file",
                     "{digits} は複数のファイルに当てはまります"
                 ),
             ),

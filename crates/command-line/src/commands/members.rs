@@ -640,7 +640,7 @@ fn one_of(
         _ => Err(Failure::new(
             Code::Ambiguous,
             words!(
-                "{meant} fits more than one {en}",
+                "{meant} matches more than one {en}",
                 "{meant} は複数の{ja}に当てはまります"
             ),
         )
@@ -671,7 +671,7 @@ fn person_among(
         (Some(_), Some(_)) => {
             let who = text::one_line(who);
             let message = words!(
-                "'{who}' fits more than one member",
+                "'{who}' matches more than one member",
                 "'{who}' は複数のメンバーに当てはまります"
             );
             Err(Failure::new(Code::Ambiguous, message).hint(

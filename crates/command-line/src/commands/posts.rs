@@ -100,7 +100,7 @@ fn too_long(bytes: u64) -> Failure {
         ("at least ", "以上")
     };
     let message = words!(
-        "the message has {least}{bytes} bytes, at most {EVENT_BYTES_MAX} are possible",
+        "the message is too long: it has {least}{bytes} bytes, and the limit is {EVENT_BYTES_MAX}",
         "メッセージが {bytes} バイト{or_more}あります。上限は {EVENT_BYTES_MAX} バイトです"
     );
     Failure::new(Code::TooLong, message).remedy(PostRemedy::SplitPost)

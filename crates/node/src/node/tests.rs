@@ -175,7 +175,7 @@ async fn a_topic_that_is_not_joined_is_named() {
     let check = |error: Failure| {
         assert_eq!(error.code, Code::NotJoined);
         assert_eq!(error.code.as_str(), "not_joined");
-        assert_eq!(error.to_string(), "#lobby is not joined");
+        assert_eq!(error.to_string(), "you have not joined #lobby");
         assert_eq!(error.hint.as_deref(), Some("join it first"));
     };
     check(client.post(lobby(), "x").await.expect_err("not joined"));

@@ -168,7 +168,7 @@ pub enum Refused {
     #[error("only an admin can do this")]
     NotAnAdmin,
     /// Only who has the owner key can do this.
-    #[error("only the owner key can do this")]
+    #[error("this needs the topic's owner key")]
     NotTheOwner,
     /// This device has no member key that can do it.
     #[error("only the first device of a member can do this")]

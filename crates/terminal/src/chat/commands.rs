@@ -378,7 +378,7 @@ impl Chat {
         let shown = self.render.seen.posts_called(digits);
         if shown.len() > 1 {
             let message = words!(
-                "{digits} fits more than one message",
+                "{digits} matches more than one message",
                 "{digits} は複数のメッセージに当てはまります"
             );
             let failure = shown

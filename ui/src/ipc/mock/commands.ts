@@ -93,7 +93,7 @@ export function answersOf(world: World): Answers {
           error:
             world.scene.keys?.kind === "type_passphrase" &&
             world.scene.keys.passphrase_file === null
-              ? mockError("missing_passphrase", "the vault needs a passphrase")
+              ? mockError("missing_passphrase", "a passphrase is needed to open your keys")
               : BLOCKED,
           keys: world.scene.keys,
         };

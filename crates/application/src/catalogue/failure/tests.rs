@@ -56,7 +56,7 @@ fn the_socket_form_keeps_its_fields_and_gains_two() {
     let failure = Failure::not_joined(&"lobby".parse().expect("a name"));
     let expected = json!({
         "code": "not_joined",
-        "message": "#lobby is not joined",
+        "message": "you have not joined #lobby",
         "details": [],
         "hint": "join it first",
         "problem": { "kind": "not_joined", "topic": "#lobby" },

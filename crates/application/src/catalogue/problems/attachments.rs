@@ -32,7 +32,7 @@ problems! {
             "a description has at most {limit} characters, this one has {chars}",
             "説明は {limit} 文字までです（{chars} 文字あります）";
         LocationInFile { name: String } => Refused,
-            "{name} includes its location, and would be sent unchanged",
+            "{name} includes its location, which the recipients would see",
             "{name} には撮影場所が記録されていて、そのまま送られます",
             note = ("nothing was sent", "何も送信していません");
         NoSuchFile => NotFound,
@@ -70,7 +70,7 @@ problems! {
             "この画像は表示できません: {why}",
             remedy = AttachmentRemedy::SaveAsJpeg;
         FileCeilingReached { ceiling: String } => DiskFull,
-            "files may take {ceiling} on this device, and no more room can be made",
+            "there is no room in the quota of {ceiling} for files, and kukuri cannot free any more",
             "このデバイスでファイルに使える容量は {ceiling} で、これ以上は空けられません",
             remedy = AttachmentRemedy::RaiseFileCeiling;
         DiskNearlyFull { free: String, reserve: String } => DiskFull,

@@ -1,4 +1,5 @@
-//! Formats the values that the text of a problem or a remedy names, such as the `{topic}` in "{topic} is not joined".
+//! Formats the values that the text of a problem or a remedy names, such as the `{topic}` in "you have not joined
+//! {topic}".
 //!
 //! Every type that a row of the catalogue has as a field must implement [`Field`].
 

@@ -19,7 +19,7 @@ problems! {
     KeyProblem {
         NoIdentity { profile: String } => NoIdentity,
             "profile \"{profile}\" has no account yet",
-            "プロファイル「{profile}」にはまだ鍵がありません",
+            "プロファイル「{profile}」にはまだアカウントがありません",
             remedy = KeyRemedy::MakeIdentity;
         KeysMissing { secret: String } => KeysMissing,
             "the vault has no secret '{secret}', but this profile was used before, so a new one is not made",
@@ -31,7 +31,7 @@ problems! {
             "OS から乱数を取得できません";
 
         PassphraseNeeded => MissingPassphrase,
-            "the vault needs a passphrase",
+            "a passphrase is needed to open your keys",
             "パスフレーズが必要です",
             remedy = KeyRemedy::SetPassphraseFile,
             note = (
@@ -42,7 +42,7 @@ problems! {
             "the passphrase is wrong",
             "パスフレーズが違います",
             remedy = KeyRemedy::RetypePassphrase,
-            note = ("kukuri has not changed the vault", "鍵の保管場所は変更していません");
+            note = ("kukuri has not changed your keys", "鍵は変更していません");
         PaddedPassphrase => WrongPassphrase, "the passphrase is wrong", "パスフレーズが違います";
         PassphraseUnreadable => VaultLocked,
             "kukuri could not read the passphrase",
@@ -158,7 +158,7 @@ remedies! {
     KeyRemedy {
         TryAgain => "try again", "もう一度試してください";
         MakeIdentity =>
-            "join a topic to make one, or import your own key",
+            "join a topic to create an account, or import your own key",
             "トピックに参加すると作られます。手持ちの鍵も取り込めます";
         RestoreVault =>
             "put the profile's 'vault' file back beside its database",

@@ -11,7 +11,7 @@ problems! {
     MailboxProblem {
         MailboxNeedsPrivateTopic { topic: TopicName } => NotPrivate,
             "#{topic} is public, and only private topics and direct messages have a mailbox",
-            "#{topic} は公開トピックです。メールボックスは非公開トピックとトークでのみ使えます";
+            "#{topic} は公開トピックです。メールボックスは非公開トピックとダイレクトメッセージでのみ使えます";
         NoMailboxForOneself => Refused,
             "your notes and your devices' own topic cannot have a mailbox",
             "自分用のメモとデバイス間の同期には、メールボックスを使えません";

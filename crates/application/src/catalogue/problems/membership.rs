@@ -35,7 +35,7 @@ problems! {
             "これができるのは管理者だけです",
             remedy = MemberRemedy::ListRoles;
         NotTheOwner => Refused,
-            "only the owner key can do this",
+            "this needs the topic's owner key",
             "これには所有者の鍵が必要です",
             remedy = MemberRemedy::ListRoles;
         NotTheFirstDevice => Refused,
@@ -98,7 +98,7 @@ problems! {
             "この招待は取り消されています",
             remedy = MemberRemedy::AskForAnotherTicket;
         InviteUsed => Ticket,
-            "the invite was for one person, who has used it",
+            "the invite was for one person, and has already been used",
             "この招待は一人用で、すでに使われています",
             remedy = MemberRemedy::AskForAnotherTicket;
         TopicFull => Ticket,
@@ -193,8 +193,8 @@ remedies! {
         CheckWordsAndTopic =>
             "ask for the words of this topic again; if they are right, keep kukuri running on both sides until the request arrives",
             "このトピックの照合ワードをもう一度聞いてください。合っていれば、リクエストが届くまで双方で kukuri を動かしておいてください";
-        ListMembers => "see who is in", "メンバーを確かめてください";
-        ListRoles => "see who may", "誰に権限があるか確かめてください";
+        ListMembers => "see who the members are", "メンバーを確かめてください";
+        ListRoles => "see who has which role", "誰に権限があるか確かめてください";
         RotateElsewhere =>
             "change it on another device of yours, or ask another member to",
             "自分の別のデバイスで替えるか、ほかのメンバーに頼んでください";

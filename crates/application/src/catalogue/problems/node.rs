@@ -11,7 +11,7 @@ problems! {
             remedy = NodeRemedy::StartNode;
         Stopping => Closed, "the node is stopping", "ノードは停止しているところです";
         NodeGone => Closed,
-            "the node is gone",
+            "the node has stopped",
             "ノードが止まりました",
             remedy = NodeRemedy::RestartNode;
         Interrupted => Interrupted, "interrupted", "中断されました";

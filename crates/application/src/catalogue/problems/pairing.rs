@@ -44,7 +44,7 @@ problems! {
             "もう一方のデバイスが応答しません。ペアリングコードは使用済みか期限切れかもしれません",
             remedy = PairingRemedy::MakeTicketOnHost;
         HostRefused => Refused,
-            "your other device refuses this one, and says why",
+            "your other device refused to pair, and shows the reason on its screen",
             "もう一方のデバイスに断られました。理由はそちらに表示されています",
             remedy = PairingRemedy::MakeTicketOnHost,
             note = (

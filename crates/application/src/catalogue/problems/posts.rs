@@ -14,9 +14,9 @@ use kukuri_domain::{
 problems! {
     /// A problem with a post, a search, an author profile or an entry.
     PostProblem {
-        EmptyPost => Empty, "an empty message is not sent", "空のメッセージは送信できません";
+        EmptyPost => Empty, "an empty message cannot be sent", "空のメッセージは送信できません";
         LongPost { bytes: usize } => TooLong,
-            "the message has {bytes} bytes, at most {EVENT_BYTES_MAX} are possible",
+            "the message is too long: it has {bytes} bytes, and the limit is {EVENT_BYTES_MAX}",
             "メッセージは {EVENT_BYTES_MAX} バイトまでですが、{bytes} バイトあります",
             remedy = PostRemedy::SplitPost;
         SecretInPost => Refused,
@@ -53,19 +53,19 @@ problems! {
             "the message {id} was deleted",
             "メッセージ {id} は削除されています";
         AmbiguousPost { post: EventRef } => Ambiguous,
-            "{post} fits more than one message",
+            "{post} matches more than one message",
             "{post} は複数のメッセージに当てはまります",
             remedy = PostRemedy::GiveMoreDigits;
         NotYours => NotYours,
-            "the event is somebody else's",
+            "you can change only what you wrote yourself",
             "ほかの人が書いたものは変更できません",
             remedy = PostRemedy::MuteAuthor;
         InvalidReaction => Refused,
             "a reaction is one sign or word of at most {REACTION_BYTES_MAX} bytes",
             "リアクションに使えるのは、{REACTION_BYTES_MAX} バイトまでの記号か単語一つです";
         PrivateQuote { topic: TopicName } => Refused,
-            "#{topic} is private: its messages stay there",
-            "#{topic} は非公開のため、メッセージを外に持ち出せません",
+            "#{topic} is private, so its messages cannot be quoted or reposted in another topic",
+            "#{topic} は非公開のため、メッセージをほかのトピックで引用したりリポストしたりできません",
             remedy = PostRemedy::QuoteInOwnTopic;
         ForwardToPublic { topic: TopicName, into: TopicName } => NotConfirmed,
             "#{topic} is private, and anyone can read #{into}",
@@ -78,10 +78,10 @@ problems! {
 
         TimerNeedsPrivateTopic { topic: TopicName } => NotPrivate,
             "#{topic} is public, and only private topics, direct messages and notes have a timer",
-            "#{topic} は公開トピックです。タイマーは非公開トピック、トーク、メモでのみ使えます";
+            "#{topic} は公開トピックです。タイマーは非公開トピック、ダイレクトメッセージ、メモでのみ使えます";
         TimerNeedsOpenTalk => Refused,
             "a direct message can have a timer only when both people have joined it",
-            "トークのタイマーは、二人とも参加してから設定できます";
+            "ダイレクトメッセージのタイマーは、二人とも参加してから設定できます";
         InvalidTimer => Usage,
             "a timer lasts from one day to four weeks, in whole seconds",
             "タイマーは 1 日から 4 週間まで、秒単位で指定してください";
@@ -97,7 +97,7 @@ problems! {
             "消えるメッセージは、引用、リポスト、転送ができません";
 
         EmptyQuery => Query,
-            "there is no word in it to search for",
+            "a search needs at least one word",
             "検索できる言葉が含まれていません",
             remedy = PostRemedy::SearchForWords;
         LongQuery { chars: usize } => Query,
@@ -106,7 +106,7 @@ problems! {
             remedy = PostRemedy::SearchForWords;
 
         AmbiguousAuthor { name: String } => Ambiguous,
-            "'{name}' fits more than one author",
+            "'{name}' matches more than one author",
             "'{name}' は複数の人に当てはまります",
             remedy = PostRemedy::NameAuthorByKey;
         EmptyAuthorName => Profile,
@@ -131,7 +131,7 @@ problems! {
             "キー '{key}' はリビジョン {revision} に書き換えられています",
             remedy = PostRemedy::ReadEntry;
         EntryGone { key: EntryKey } => Conflict,
-            "the key '{key}' holds nothing",
+            "the key '{key}' has no value",
             "キー '{key}' には値がありません",
             remedy = PostRemedy::ReadEntry;
         BadLabel { limit: usize } => Usage,
@@ -173,7 +173,7 @@ remedies! {
             "このデバイスの時計を合わせてください。時計が正しければ、そう指定してから送り直してください";
         GiveMoreDigits => "give more digits of the id", "ID の桁をもっと多く指定してください";
         MuteAuthor =>
-            "mute its author to see it no more", "見たくないときは、書いた人をミュートしてください";
+            "to stop seeing it, mute its author", "見たくないときは、書いた人をミュートしてください";
         QuoteInOwnTopic => "quote the message in its own topic", "元のトピックで引用してください";
         ListBookmarks =>
             "see your bookmarks with their ids", "ブックマークとその ID を確かめてください";
@@ -181,11 +181,11 @@ remedies! {
         NameAuthorByKey =>
             "give the first eight digits of the key, or npub1...",
             "鍵の先頭 8 桁か npub1... を指定してください";
-        ListEntries => "see which there are", "どのキーがあるか確かめてください";
+        ListEntries => "list the keys", "どのキーがあるか確かめてください";
         ReadEntry => "the value has changed; read it again", "値が変わりました。読み直してください";
         ShortenKey => "choose a shorter key", "短いキーにしてください";
         StoreValueElsewhere =>
-            "keep the bytes elsewhere, and here what leads to them",
+            "keep the data elsewhere, and store only a link to it here",
             "データは別の場所に置き、ここにはその場所だけを書いてください";
     }
 }

@@ -76,7 +76,7 @@ remedies! {
             "make a private topic and send the invite outside kukuri, or agree to the public way",
             "非公開トピックを作って招待を kukuri 以外の方法で送るか、公開トピックを通すことに同意してください";
         AskTomorrow => "ask again tomorrow", "明日もう一度試してください";
-        OpenInbox => "see which there are", "受信箱を確かめてください";
+        OpenInbox => "check your inbox", "受信箱を確かめてください";
         AskToBeInvited => "ask this person to invite you again", "もう一度招待してもらってください";
         ListDevices => "see your devices", "自分のデバイスを確かめてください";
         UseAnotherDevice => "do this on another device of yours", "自分の別のデバイスで行ってください";

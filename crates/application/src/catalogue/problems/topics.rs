@@ -44,22 +44,22 @@ problems! {
             "the link leads to a public topic, and your {topic} is a private one; nothing was joined",
             "リンク先は公開トピックですが、あなたの {topic} は非公開トピックのため、参加しませんでした";
         NotJoined { topic: TopicRef } => NotJoined,
-            "{topic} is not joined",
+            "you have not joined {topic}",
             "{topic} には参加していません",
             remedy = match topic {
                 TopicRef::Name(name) => TopicRemedy::JoinTopic { topic: name.clone() },
                 TopicRef::IdPrefix(_) => TopicRemedy::ListTopics,
             };
         AmbiguousTopic { topic: TopicRef } => Ambiguous,
-            "{topic} fits more than one topic",
+            "{topic} matches more than one topic",
             "{topic} は複数のトピックに当てはまります",
             remedy = TopicRemedy::NameTopicById;
         StillJoined { topic: TopicName } => Refused,
-            "#{topic} is still joined, so nothing was erased",
+            "you have not left #{topic}, so nothing was erased",
             "#{topic} にはまだ参加しているため、何も消去しませんでした";
         WasPrivate { topic: TopicRef } => Refused,
-            "{topic} was a private topic here; nothing was joined",
-            "{topic} はここでは非公開トピックだったため、参加しませんでした",
+            "{topic} was a private topic of yours, so nothing was joined",
+            "{topic} は以前あなたの非公開トピックだったため、参加しませんでした",
             remedy = TopicRemedy::AskToComeBack;
         PrivateInLostDatabase { topic: TopicRef } => Refused,
             "{topic} was a private topic in a database that this profile no longer has; nothing was joined",
@@ -70,7 +70,7 @@ problems! {
             "このプロファイルのデータベースは失われていて、{topic} は非公開トピックだったかもしれないため、参加しませんでした",
             remedy = TopicRemedy::RecoverDatabase;
         NoSuchTalk { topic: TopicRef } => Refused,
-            "{topic} is none of your direct messages; nothing was joined",
+            "you have no direct message called {topic}, so nothing was joined",
             "{topic} というダイレクトメッセージはないため、参加しませんでした",
             remedy = TalkRemedy::BeginTalk;
         ReservedName { name: TopicName } => Refused,
@@ -98,8 +98,8 @@ problems! {
             "あなたの #{name} は、このシークレットのものとは別の非公開トピックのため、参加しませんでした",
             remedy = TopicRemedy::LeaveOrRename { topic: name.clone() };
         NotPrivate { topic: TopicName } => NotPrivate,
-            "#{topic} is a public topic: everybody who knows its name is in",
-            "#{topic} は公開トピックで、名前を知っている人は誰でも参加できます",
+            "#{topic} is a public topic, and this works only in a private one",
+            "#{topic} は公開トピックです。この操作は非公開トピックでのみ使えます",
             remedy = TopicRemedy::CreatePrivateTopic;
     }
 }
@@ -132,7 +132,7 @@ remedies! {
         LeaveOrRename { topic: TopicName } =>
             "check the secret; if it is right, rename or leave that topic first",
             "シークレットを確かめてください。正しければ、先にそのトピックの名前を変えるか、退出してください";
-        CreatePrivateTopic => "make a private one", "非公開トピックを作ってください";
+        CreatePrivateTopic => "create a private topic", "非公開トピックを作ってください";
         CreateAnotherTopic => "make another topic", "別のトピックを作ってください";
         CreateTopicAlone => "make the topic alone", "誰も招待せずにトピックを作ってください";
     }

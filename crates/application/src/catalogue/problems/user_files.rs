@@ -42,11 +42,11 @@ problems! {
             "{file} has a name that is no text",
             "{file} の名前には文字として読めない部分があります";
         TicketAsFileName => Usage,
-            "an invite or a pairing code is a secret, and other programs can read arguments",
-            "招待とペアリングコードは秘密です。引数はほかのプログラムから読めます";
+            "do not put an invite or a pairing code on the command line, where other programs can read it",
+            "招待やペアリングコードをコマンドの引数に書かないでください。ほかのプログラムから読めてしまいます";
         OwnerKeyAsFileName => Usage,
-            "an owner key is a secret, and other programs can read arguments",
-            "所有者の鍵は秘密です。引数はほかのプログラムから読めます";
+            "do not put an owner key on the command line, where other programs can read it",
+            "所有者の鍵をコマンドの引数に書かないでください。ほかのプログラムから読めてしまいます";
         OwnerKeyNotKept { file: String } => Unexpected,
             "{file} does not keep the key",
             "{file} に書いた鍵を読み戻せません",

@@ -76,7 +76,7 @@ pub async fn inspect(
 /// Asks whether a file may leave with its location.
 pub async fn allows_location(name: &str) -> Result<bool, Failure> {
     let question = say!(
-        "{name} includes its location, and would be sent unchanged. Send it with the location? [y/N] ",
+        "{name} includes its location, which the recipients would see. Send it with the location? [y/N] ",
         "{name} には撮影場所が入っていて、そのまま送られます。撮影場所ごと送りますか？ [y/N] ",
         name = name
     );
