@@ -54,8 +54,8 @@ const EXAMPLES: AfterHelp = AfterHelp(&[
 /// The command line.
 #[derive(Debug, Parser)]
 #[command(about = pick(
-    "Talk in topics without a server: members find each other by the topic's name",
-    "サーバーなしでトピックごとに語り合う。メンバーはトピックの名前で互いを見つける",
+    "Chat and share data in public and private topics, without a central server",
+    "中央のサーバーなしで、公開・非公開のトピックでチャットし、データを共有する",
 ))]
 #[command(name = "kukuri", version, after_help = EXAMPLES, max_term_width = 100)]
 pub struct Cli {
@@ -72,14 +72,14 @@ pub struct Cli {
 #[command(next_help_heading = pick("Global options", "共通のオプション"))]
 pub struct ProfileArgs {
     #[arg(help = pick(
-        "Folder that holds everything of the profile, configuration included",
+        "Keep all files of the profile in this folder, including its configuration",
         "設定も含め、プロファイルのすべてを置くフォルダー",
     ))]
     #[arg(long, value_name = "DIR", env = "KUKURI_HOME", global = true)]
     pub home: Option<PathBuf>,
     #[arg(help = pick(
-        "Profile: its own account, database and port",
-        "プロファイル。アカウント、データベース、ポートを別に持つ",
+        "Use this profile; each profile has its own account, topics and settings",
+        "使うプロファイル。アカウント、トピック、設定はプロファイルごとに分かれる",
     ))]
     #[arg(
         long,
@@ -103,8 +103,8 @@ pub struct ProfileArgs {
     #[arg(long, value_name = "LEVEL", global = true)]
     pub log: Option<String>,
     #[arg(help = pick(
-        "Print one JSON document instead of words; errors too, on standard error",
-        "言葉の代わりに JSON を一つ出力する。エラーも標準エラーに JSON で出す",
+        "Print JSON instead of text. Errors are JSON too, and go to standard error",
+        "文章の代わりに JSON を出力する。エラーも標準エラーに JSON で出す",
     ))]
     #[arg(long, global = true)]
     pub json: bool,
@@ -120,8 +120,8 @@ pub struct ProfileArgs {
 #[derive(Debug, Subcommand)]
 pub enum Command {
     #[command(about = pick(
-        "Chat in a topic: past messages, new messages and the connected members",
-        "トピックでチャットする。これまでのメッセージ、新しいメッセージ、接続中のメンバーを表示する",
+        "Join a topic and chat in it, in this terminal",
+        "トピックに参加して、このターミナルでチャットする",
     ))]
     #[command(after_help = JOIN_EXAMPLES)]
     Join {
@@ -145,8 +145,8 @@ pub enum Command {
         yes: bool,
     },
     #[command(about = pick(
-        "Run a node in the foreground; the other commands use it",
-        "ノードを動かし続ける。ほかのコマンドがこれを使う",
+        "Start your node, which keeps you online in all your topics until you press Ctrl-C",
+        "ノードを起動し、Ctrl-C を押すまで、すべてのトピックでオンラインのままにする",
     ))]
     #[command(after_help = UP_EXAMPLES)]
     Up {
@@ -176,8 +176,8 @@ pub enum Command {
     #[command(after_help = web::WEB_EXAMPLES)]
     Web(WebArgs),
     #[command(about = pick(
-        "Send a text, pictures or files to a joined topic",
-        "参加しているトピックに文章、画像、ファイルを送信する",
+        "Send a message, pictures or files to a topic",
+        "トピックにメッセージ、画像、ファイルを送信する",
     ))]
     #[command(after_help = POST_EXAMPLES)]
     Post(PostArgs),
@@ -250,8 +250,8 @@ pub enum Command {
         id: String,
     },
     #[command(about = pick(
-        "Edit one of your messages; members can still see the first text",
-        "自分のメッセージを編集する。メンバーは最初の本文も見られる",
+        "Edit one of your messages; members can still see the original text",
+        "自分のメッセージを編集する。メンバーは編集前の本文も見られる",
     ))]
     #[command(after_help = EDIT_EXAMPLES)]
     Edit {
@@ -269,8 +269,8 @@ pub enum Command {
         wait: u64,
     },
     #[command(about = pick(
-        "React to a message with a sign or a short word",
-        "記号か短い言葉でメッセージにリアクションする",
+        "React to a message with an emoji or a short word",
+        "絵文字か短い言葉でメッセージにリアクションする",
     ))]
     #[command(after_help = REACT_EXAMPLES)]
     React {
@@ -313,14 +313,14 @@ pub enum Command {
         options: QuoteArgs,
     },
     #[command(about = pick(
-        "Send your own copy of a message, or of one of its files, to another topic",
+        "Forward a message or one of its files to another topic, under your own name",
         "メッセージやそのファイルを、自分のメッセージとしてほかのトピックに転送する",
     ))]
     #[command(after_help = messages::FORWARD_EXAMPLES)]
     Forward(ForwardArgs),
     #[command(about = pick(
-        "Pin a message for all members; without one, list the pinned ones",
-        "メッセージをメンバー全員に向けてピン留めする。省略すると一覧を表示する",
+        "Pin a message for all members, or list the pinned messages",
+        "メッセージをメンバー全員に向けてピン留めする、またはピン留めの一覧を表示する",
     ))]
     #[command(after_help = messages::PIN_EXAMPLES)]
     Pin(PinArgs),
@@ -345,20 +345,20 @@ pub enum Command {
         wait: u64,
     },
     #[command(about = pick(
-        "The pictures and files of a topic: list, save, keep and forget them",
-        "トピックの画像とファイル。一覧、保存、保持、破棄",
+        "List, save and manage the pictures and files of a topic",
+        "トピックの画像とファイルを一覧、保存、管理する",
     ))]
     #[command(subcommand, after_help = files::FILE_EXAMPLES)]
     File(FileCommand),
     #[command(about = pick(
-        "Values under keys, which the members of a topic share",
-        "キーと値。トピックのメンバーみんなで共有する",
+        "Read and write the key-value store that the members of a topic share",
+        "トピックのメンバーで共有するキーと値を読み書きする",
     ))]
     #[command(subcommand, after_help = entries::KV_EXAMPLES)]
     Kv(KvCommand),
     #[command(about = pick(
-        "Type commands in a topic, with completion and history, or read them from a pipe",
-        "トピックでコマンドを打つ。補完と履歴が使える。パイプからは一行に一つのコマンド",
+        "Open an interactive prompt for a topic's keys, values and messages",
+        "トピックのキーと値やメッセージを、対話式のプロンプトで操作する",
     ))]
     #[command(after_help = shell::SHELL_EXAMPLES)]
     Shell {
@@ -416,13 +416,13 @@ pub enum Command {
         through_public: bool,
     },
     #[command(about = pick(
-        "Bookmark a message; without one, list your bookmarks",
-        "メッセージをブックマークする。省略すると一覧を表示する",
+        "Bookmark a message, or list your bookmarks",
+        "メッセージをブックマークする、またはブックマークの一覧を表示する",
     ))]
     #[command(after_help = bookmarks::BOOKMARK_EXAMPLES)]
     Bookmark(BookmarkArgs),
     #[command(about = pick(
-        "Find messages by their words, in Japanese and English",
+        "Search the messages of your topics, in Japanese or English",
         "日本語や英語の言葉でメッセージを探す",
     ))]
     #[command(after_help = SEARCH_EXAMPLES)]
@@ -454,8 +454,8 @@ pub enum Command {
         author: Option<String>,
     },
     #[command(about = pick(
-        "Hide somebody's messages on your devices; without a name, list the muted people",
-        "指定した人のメッセージを自分のデバイスで隠す。省略すると、ミュートしている人を表示する",
+        "Hide somebody's messages from yourself, or list the people whom you have muted",
+        "指定した人のメッセージを自分にだけ非表示にする、またはミュート中の人を表示する",
     ))]
     #[command(after_help = MUTE_EXAMPLES)]
     Mute {
@@ -482,20 +482,20 @@ pub enum Command {
         author: String,
     },
     #[command(about = pick(
-        "List the people who wait for approval in a topic with a founder",
-        "創設者のいるトピックで、承認を待っている人を表示する",
+        "List the people who are waiting for approval in a community",
+        "コミュニティで承認を待っている人を表示する",
     ))]
     #[command(after_help = community::NEWCOMERS_EXAMPLES)]
     Newcomers(NewcomersArgs),
     #[command(about = pick(
-        "As a moderator, show the messages of a person to everybody",
+        "As a moderator, approve a person, so that the community sees their messages",
         "モデレーターとして人を承認し、そのメッセージを全員に表示する",
     ))]
     #[command(name = "approve", alias = "welcome", after_help = community::LABEL_EXAMPLES)]
     Welcome(LabelArgs),
     #[command(about = pick(
-        "As a moderator, hide a person or a message from everybody who follows the founder",
-        "モデレーターとして、創設者を選んでいる全員から人やメッセージを隠す",
+        "As a moderator, hide a person or a message from the community",
+        "モデレーターとして、コミュニティで人やメッセージを非表示にする",
     ))]
     #[command(after_help = community::LABEL_EXAMPLES)]
     Hide(LabelArgs),
@@ -518,14 +518,14 @@ pub enum Command {
         yes: bool,
     },
     #[command(about = pick(
-        "Join, leave and list topics; make private ones and decide who belongs to them",
-        "トピックに参加する、退出する、一覧を表示する。非公開トピックを作り、メンバーを決める",
+        "Join, leave and list topics; create private topics and manage their members",
+        "トピックに参加する、退出する、一覧を表示する。非公開トピックを作り、メンバーを管理する",
     ))]
     #[command(subcommand, after_help = topics::TOPIC_EXAMPLES)]
     Topic(TopicCommand),
     #[command(about = pick(
-        "Meet a member, exchange messages, values and files, and end",
-        "メンバーに会い、メッセージ、値、ファイルを交換して終了する",
+        "Go online, exchange messages, values and files with a member, and exit",
+        "メンバーに接続し、メッセージ、値、ファイルを同期して終了する",
     ))]
     #[command(after_help = SYNC_EXAMPLES)]
     Sync {
@@ -563,8 +563,8 @@ pub enum Command {
     #[command(after_help = STATUS_EXAMPLES)]
     Status,
     #[command(about = pick(
-        "Watch the running node: topics, members, delivery, DHT, traffic, what waits",
-        "動作中のノードを見る: トピック、メンバー、配送、DHT、通信量、待っているもの",
+        "Show a live view of the running node: its topics, members and traffic",
+        "動作中のノードのトピック、メンバー、通信量をリアルタイムで表示する",
     ))]
     #[command(after_help = TOP_EXAMPLES)]
     Top {
@@ -577,7 +577,7 @@ pub enum Command {
     },
     #[command(about = pick(
         "Show how kukuri looked for members of a topic, and what it found",
-        "メンバーをどう見つけたか、何を試して何がうまくいかなかったか",
+        "トピックのメンバーをどのように探したかと、その結果を表示する",
     ))]
     #[command(after_help = EXPLAIN_EXAMPLES)]
     Explain {
@@ -585,8 +585,8 @@ pub enum Command {
         topic: String,
     },
     #[command(about = pick(
-        "Your account: show it, set your name, copy or replace your key, move your keys",
-        "自分の名前と鍵。表示、名前の設定、鍵の書き出しと入れ替え、保管場所の移動",
+        "Show your account, set your name and photo, and manage your keys",
+        "アカウントを表示し、名前と写真を設定し、鍵を管理する",
     ))]
     Identity(IdentityArgs),
     #[command(about = pick(
@@ -596,8 +596,8 @@ pub enum Command {
     #[command(after_help = backup::BACKUP_EXAMPLES)]
     Backup(BackupArgs),
     #[command(about = pick(
-        "Restore a profile from a backup, on this or another machine",
-        "バックアップからプロファイルを復元する。このマシンでも別のマシンでもよい",
+        "Restore your account, topics and messages from a backup",
+        "バックアップからアカウント、トピック、メッセージを復元する",
     ))]
     #[command(after_help = backup::RESTORE_EXAMPLES)]
     Restore(RestoreArgs),
@@ -608,26 +608,26 @@ pub enum Command {
     #[command(after_help = backup::RESCUE_EXAMPLES)]
     Rescue,
     #[command(about = pick(
-        "Delete this profile and its keys from this device",
-        "このプロファイルとその鍵を、このデバイスから消去する",
+        "Delete your account, keys and messages from this device",
+        "アカウント、鍵、メッセージをこのデバイスから消去する",
     ))]
     #[command(after_help = erase::ERASE_EXAMPLES)]
     Erase(EraseArgs),
     #[command(about = pick(
-        "Save a topic as pages that any browser opens, with its files",
+        "Save a topic and its files as web pages that you can read without kukuri",
         "トピックを、ブラウザーで読めるページとしてファイルごと保存する",
     ))]
     #[command(override_usage = export::USAGE, after_help = export::EXPORT_EXAMPLES)]
     Export(ExportTopicsArgs),
     #[command(about = pick(
-        "Your devices: add one, list them, remove a lost one",
-        "自分のデバイスを追加し、一覧にし、なくしたものを外す",
+        "Add, list and remove the computers that use your account",
+        "自分のアカウントを使うパソコンを追加する、一覧にする、外す",
     ))]
     #[command(subcommand, after_help = devices::DEVICE_EXAMPLES)]
     Device(DeviceCommand),
     #[command(about = pick(
-        "Check what a node needs, and say what is wrong and what to do",
-        "ノードに必要なものを調べ、問題と対処を示す",
+        "Check your keys, disk and network, and suggest how to fix any problem",
+        "鍵、ディスク、ネットワークを調べ、問題があれば対処法を示す",
     ))]
     #[command(after_help = DOCTOR_EXAMPLES)]
     Doctor {
@@ -647,7 +647,7 @@ pub enum Command {
     ))]
     #[command(subcommand, after_help = config::CONFIG_EXAMPLES)]
     Config(ConfigCommand),
-    #[command(about = pick("Print the completions of a shell", "シェルの補完を出力する"))]
+    #[command(about = pick("Print a tab completion script for your shell", "シェルの補完を出力する"))]
     #[command(after_help = COMPLETIONS_EXAMPLES)]
     Completions {
         #[arg(help = pick("Which shell", "シェルの種類"))]
@@ -666,8 +666,8 @@ pub enum Command {
         folder: PathBuf,
     },
     #[command(about = pick(
-        "Run three nodes that find each other and talk, and show how long it took",
-        "三つのノードを動かす。互いを見つけて話し、かかった時間を表示する",
+        "Run a demo in which three nodes on this computer find each other and talk",
+        "このパソコンで三つのノードが互いを見つけて会話するデモを実行する",
     ))]
     #[command(after_help = DEMO_EXAMPLES)]
     Demo {

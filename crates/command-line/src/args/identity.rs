@@ -113,13 +113,13 @@ pub enum IdentityCommand {
     #[command(after_help = OWN_PHOTO_EXAMPLES)]
     Photo(PhotoArgs),
     #[command(about = pick(
-        "Print the secret key of the author, encrypted with a passphrase",
+        "Print the secret key of your account, encrypted with a passphrase",
         "アカウントの秘密鍵をパスフレーズで暗号化して出力する",
     ))]
     #[command(after_help = EXPORT_EXAMPLES)]
     Export(ExportArgs),
     #[command(about = pick(
-        "Make another key the author of this profile",
+        "Use another secret key as the account of this profile",
         "別の鍵をこのプロファイルのアカウントにする",
     ))]
     #[command(after_help = IMPORT_EXAMPLES)]

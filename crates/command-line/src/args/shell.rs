@@ -100,8 +100,8 @@ pub enum ShellCommand {
         limit: u32,
     },
     #[command(about = pick(
-        "Meet a member of the topic, and exchange messages, values and files",
-        "トピックのメンバーに会い、メッセージ、値、ファイルを交換する",
+        "Connect to a member of the topic, and exchange messages, values and files",
+        "トピックのメンバーに接続し、メッセージ、値、ファイルを同期する",
     ))]
     Sync {
         #[arg(help = pick(

@@ -93,19 +93,19 @@ pub enum TopicCommand {
         qr: bool,
     },
     #[command(about = pick(
-        "Found a community in a public topic, or choose whose you follow",
-        "公開トピックでコミュニティを創設する。または、どの創設者を選ぶかを決める",
+        "Start a community in a public topic, or choose which community to follow",
+        "公開トピックにコミュニティを作る、または参加するコミュニティを選ぶ",
     ))]
     #[command(after_help = FOUNDER_EXAMPLES)]
     Founder(FounderArgs),
     #[command(about = pick(
-        "Show the moderators, the description and the pinned messages of a community, or describe it",
+        "Show a community's moderators, description and pins, or set its description",
         "コミュニティのモデレーター、説明、ピン留めを表示する。または説明を設定する",
     ))]
     #[command(after_help = PAGE_EXAMPLES)]
     Page(TopicPageArgs),
     #[command(about = pick(
-        "As the founder, name a moderator or end that role",
+        "As the founder, add or remove a moderator",
         "創設者として、モデレーターを指名する、または外す",
     ))]
     #[command(subcommand)]
@@ -126,8 +126,8 @@ pub enum TopicCommand {
         yes: bool,
     },
     #[command(about = pick(
-        "Delete the messages and keys of a topic that you are not in from this device",
-        "参加していないトピックのメッセージと鍵を、このデバイスから消去する",
+        "After leaving a topic, delete its messages and keys from this device",
+        "退出したトピックのメッセージと鍵を、このデバイスから消去する",
     ))]
     #[command(after_help = ERASE_EXAMPLES)]
     Erase {
@@ -266,13 +266,13 @@ pub enum TopicCommand {
     #[command(after_help = TIMER_EXAMPLES)]
     Timer(TimerArgs),
     #[command(about = pick(
-        "Remove somebody from a private topic, and give the others a new secret",
-        "非公開トピックから人を外し、ほかのメンバーに新しい秘密を渡す",
+        "Remove somebody from a private topic, so that they cannot read new messages",
+        "非公開トピックから人を外し、新しいメッセージを読めないようにする",
     ))]
     #[command(after_help = REMOVE_EXAMPLES)]
     Remove(RemoveArgs),
     #[command(about = pick(
-        "Give a member who lost a device a new key, by the five words that they tell you",
+        "Confirm the new key of a member who lost a device, with their five safety words",
         "デバイスをなくしたメンバーから照合ワードを聞き、新しい鍵を確認する",
     ))]
     #[command(after_help = CONFIRM_EXAMPLES)]
@@ -296,14 +296,14 @@ pub enum TopicCommand {
     #[command(subcommand, after_help = ADMIN_EXAMPLES)]
     Admin(AdminCommand),
     #[command(about = pick(
-        "Move the owner key of a private topic to a file or back, or join again with it",
+        "Move a private topic's owner key to a file, bring it back, or use it to join again",
         "非公開トピックの所有者の鍵をファイルに移す、戻す、またはその鍵で参加し直す",
     ))]
     #[command(after_help = OWNER_EXAMPLES)]
     Owner(OwnerArgs),
     #[command(about = pick(
-        "Give a private topic a new secret",
-        "非公開トピックに新しい秘密を作る",
+        "Replace the secret with which a private topic is encrypted",
+        "非公開トピックの暗号化に使う秘密を新しくする",
     ))]
     #[command(after_help = ROTATE_EXAMPLES)]
     Rotate {
