@@ -19,10 +19,8 @@ const QUIET_AFTER: Duration = Duration::from_secs(5 * 60);
 
 /// Least time between two records of a quiet topic in the minutes' slots. A topic publishes every other minute, so this
 /// leaves out every second record. Stock programs read the slots of two minutes, and wait at most two more for one.
+/// A quiet topic still reads the slots as often as before, because some stock programs cannot dial us.
 const QUIET_WRITE_PERIOD: Duration = Duration::from_secs(3 * 60);
-
-/// Least time between two reads of a quiet topic's minutes' slots. A stock program finds our record long before that.
-const QUIET_READ_PERIOD: Duration = Duration::from_secs(15 * 60);
 
 /// A topic that has neither searched nor published for this long has been left.
 const FORGOTTEN_AFTER: Duration = Duration::from_secs(60 * 60);
@@ -62,14 +60,13 @@ struct Usage {
     active_at: Instant,
     /// The last search beyond the directory's current slot.
     searched_widely_at: Option<Instant>,
-    minute_read_at: Instant,
     minute_written_at: Instant,
 }
 
 impl Usage {
-    /// Whether the topic is quiet, and less than `period` has passed since `last`.
-    fn rests(&self, last: Instant, period: Duration, now: Instant) -> bool {
-        now >= self.active_at + QUIET_AFTER && now < last + period
+    /// Whether the topic is quiet, and has written a minute's slot lately.
+    fn rests(&self, now: Instant) -> bool {
+        now >= self.active_at + QUIET_AFTER && now < self.minute_written_at + QUIET_WRITE_PERIOD
     }
 }
 
@@ -90,24 +87,18 @@ impl Scopes {
     }
 
     pub(super) fn for_search(&mut self, topic: &TopicKeys, load: Load, now: Instant) -> Scope {
-        let usage = self.record_use(topic.swarm, load, now);
-        let last_wide = usage.searched_widely_at;
+        let last_wide = self.record_use(topic.swarm, load, now).searched_widely_at;
         let is_too_soon = last_wide.is_some_and(|at| now < at + WIDE_SEARCH_PERIOD);
-        let rests = usage.rests(usage.minute_read_at, QUIET_READ_PERIOD, now);
         let minutes: &[i64] = match load {
             Load::Busy => return Scope::default(),
             Load::Background if is_too_soon => return Scope::default(),
             // The last minute is over, so everybody who publishes each minute is in its slot.
-            Load::Background if !rests && self.take_minute_slot(topic, now) => &[-1],
+            Load::Background if self.take_minute_slot(topic, now) => &[-1],
             Load::Background => &[],
             // Clocks differ.
             Load::Foreground => &[-1, 0, 1],
         };
-        let usage = self.record_use(topic.swarm, load, now);
-        usage.searched_widely_at = Some(now);
-        if !minutes.is_empty() {
-            usage.minute_read_at = now;
-        }
+        self.record_use(topic.swarm, load, now).searched_widely_at = Some(now);
         Scope {
             neighbouring_window: true,
             minutes,
@@ -128,8 +119,7 @@ impl Scopes {
         load: Load,
         now: Instant,
     ) -> bool {
-        let usage = self.record_use(topic.swarm, load, now);
-        let rests = usage.rests(usage.minute_written_at, QUIET_WRITE_PERIOD, now);
+        let rests = self.record_use(topic.swarm, load, now).rests(now);
         let writes = match load {
             Load::Foreground => true,
             Load::Background => !rests && self.take_minute_slot(topic, now),
@@ -150,7 +140,6 @@ impl Scopes {
             used_at: now,
             active_at: now,
             searched_widely_at: None,
-            minute_read_at: now,
             minute_written_at: now,
         });
         usage.used_at = now;
@@ -201,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn a_quiet_topic_writes_every_four_minutes_and_reads_seldom_until_somebody_comes() {
+    fn a_quiet_topic_reads_as_before_and_writes_every_four_minutes_until_somebody_comes() {
         let start = Instant::now();
         let topic = topic(1);
         let mut scopes = Scopes::new(start);
@@ -223,7 +212,7 @@ mod tests {
                 written.push(minute);
             }
         }
-        assert_eq!(read, [0, 4, 20, 30, 34]);
+        assert_eq!(read, [0, 4, 8, 12, 16, 20, 24, 28, 30, 34]);
         assert_eq!(written, [0, 2, 4, 8, 12, 16, 20, 24, 28, 30, 32, 34]);
     }
 
