@@ -166,8 +166,8 @@ mod tests {
         let line: serde_json::Value = serde_json::from_str(&json(&failure)).expect("JSON");
         let expected = json!({
             "code": "refused",
-            "message": "#lobby was a private topic of yours, so nothing was joined; with --public you join \
-                        the public topic of this name, which strangers can read",
+            "message": "you had a private topic called #lobby, so kukuri did not join the public topic of that \
+                        name; with --public you join the public topic of this name, which strangers can read",
             "hint": "see your topics: kukuri topic list; to come back, ask for an invite: kukuri topic accept",
             "problem": { "kind": "was_private", "topic": "#lobby" },
             "remedy": { "kind": "ask_to_come_back" },

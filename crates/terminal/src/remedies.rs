@@ -119,7 +119,7 @@ fn backup(remedy: &BackupRemedy) -> Spelling {
     match remedy {
         ExportKey => run("identity export"),
         NameNewFileOrReplace => Append(
-            ", or add --yes to replace this one",
+            ", or add --yes to replace the file",
             "。--yes を付けると上書きします",
         ),
         KeepEarlierBackup => Append(
@@ -240,7 +240,7 @@ fn key(remedy: &KeyRemedy) -> Spelling {
     match remedy {
         MakeIdentity => Instead(
             "join a topic to create an account (kukuri join lobby), or import your own key (kukuri identity import)",
-            "トピックに参加すると作られます（kukuri join lobby）。手持ちの鍵も取り込めます（kukuri identity import）",
+            "トピックに参加してアカウントを作るか（kukuri join lobby）、お持ちの鍵を取り込んでください（kukuri identity import）",
         ),
         RestoreVault | LogInToKeyring => OTHER_PROFILE,
         GivePassphraseFile => Append(
@@ -282,6 +282,7 @@ fn member(remedy: &MemberRemedy) -> Spelling {
     use MemberRemedy::*;
     match remedy {
         ListMembers | ListRoles => run("topic members TOPIC"),
+        AskOwnerOrImportKey => run("topic owner TOPIC --from FILE"),
         CheckOwnDevices => run("device list"),
         RotateElsewhere => run("topic rotate TOPIC"),
         ReadLog => run("topic log TOPIC"),

@@ -4,7 +4,7 @@ export const movesEn = {
     `${name} has recreated this topic. A thief may read what you write here.`,
   askForInvite: (name: string) => `Ask ${name} for an invite outside kukuri.`,
   waitsToBeLetIn: (name: string) =>
-    `You have accepted the invite, and wait to be let in. Keep kukuri running until ${name}’s runs too.`,
+    `You have accepted the invite, and wait to be let in. Keep kukuri running until ${name}’s kukuri is running too.`,
   hasMoved: "This is the old topic. It only runs until everybody has come to the new one.",
   hasStopped: "This is the old topic. It has stopped.",
   openNew: "Open the new topic",

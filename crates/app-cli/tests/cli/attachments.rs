@@ -133,8 +133,8 @@ fn check_own_files(node: Node) {
     .check(0, &[]);
     check_file(&mika, "copy", &notes);
     give(&mika, "copy", b"mine".to_vec());
-    says(&mika, &get).check(9, &["copy is there already", "--overwrite"]);
-    says(&mika, &format!("file get lobby {first}")).check(9, &["heron.png is there already"]);
+    says(&mika, &get).check(9, &["copy already exists", "--overwrite"]);
+    says(&mika, &format!("file get lobby {first}")).check(9, &["heron.png already exists"]);
     check_file(&mika, "copy", b"mine");
     assert_eq!(
         json(&mika, &format!("{get} --overwrite"))["files"][0]["path"],
@@ -248,7 +248,7 @@ fn slow_a_place_leaves_only_with_consent() {
     assert!(has_place(&original) && !has_place(&printed(&mika, "file get lobby last -o -")));
 
     let unchanged = "post lobby --attach here.png --original";
-    says(&mika, unchanged).check(9, &["includes its location", "--with-location"]);
+    says(&mika, unchanged).check(9, &["records where it was taken", "--with-location"]);
     #[cfg(windows)]
     json(&mika, &format!("{unchanged} --with-location"));
     #[cfg(unix)]
@@ -277,11 +277,11 @@ fn slow_the_chat_attaches_and_saves() {
     chat.wait_for("saved the copy");
     check_file(&mika, "the copy", &notes);
     chat.press("/save last\r");
-    chat.wait_for("my notes.bin is there already");
+    chat.wait_for("my notes.bin already exists");
     chat.press("/attach missing\r");
     chat.wait_for("error: ");
     chat.press("/attach film.mkv\r");
-    chat.wait_for("includes its location");
+    chat.wait_for("records where it was taken");
     assert_eq!(json(&mika, "read lobby")["posts"][1], Value::Null);
     chat.press("/attach film.mkv\r/quit\r");
     chat.wait_for("] film.mkv");

@@ -72,7 +72,7 @@ fn slow_a_lost_machine_comes_back_and_its_keys_are_shut_out() {
     // While the node runs. It is read back, and only its user can read it.
     let file = back_up(&mika, &[]);
     let again = path(&file);
-    says(&mika, &["backup", again]).check(2, &["is there already", "--yes"]);
+    says(&mika, &["backup", again]).check(2, &["already exists", "--yes"]);
     back_up(&mika, &["--yes"]);
     #[cfg(unix)]
     {
@@ -282,7 +282,7 @@ fn slow_a_backup_says_what_is_wrong_and_leaves_everything_as_it_is() {
 
     // After all of that it still works, once.
     restore(&new, &file, &[]).check(0, &[]);
-    restore(&new, &file, &[]).check(9, &["is there already", "--profile"]);
+    restore(&new, &file, &[]).check(9, &["already exists", "--profile"]);
     assert_eq!(
         json_of(&new, &["identity", "show"])["pubkey"],
         json_of(&home, &["identity", "show"])["pubkey"]

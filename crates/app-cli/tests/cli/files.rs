@@ -65,7 +65,7 @@ fn a_backup_goes_through_links_and_leaves_them() {
     // The chain leads to no file yet, so there is nothing to ask.
     back_up(&home, &link, &[]).check(0, &[]);
     fs::write(&file, "old").expect("written");
-    back_up(&home, &link, &[]).check(2, &["is there already"]);
+    back_up(&home, &link, &[]).check(2, &["already exists"]);
     back_up(&home, &link, &["--yes"]).check(0, &[]);
     assert!(link.is_symlink() && middle.is_symlink());
     check_restores(&file);

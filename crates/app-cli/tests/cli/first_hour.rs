@@ -55,7 +55,7 @@ fn slow_a_restore_sets_an_unused_account_aside_only_after_a_yes() {
     fs::create_dir_all(new.path().join("web")).expect("made");
     fs::write(&sessions, "{}").expect("written");
 
-    run(&mut new.kukuri(&restore), "y\n").check(9, &["is there already"]);
+    run(&mut new.kukuri(&restore), "y\n").check(9, &["already exists"]);
     assert_eq!(answer(&mut new.kukuri(&restore), "n\r"), Some(9));
     assert_eq!((account(&new), sessions.exists()), (before, true));
     assert_eq!(answer(&mut new.kukuri(&restore), "y\r"), Some(0));
@@ -64,7 +64,7 @@ fn slow_a_restore_sets_an_unused_account_aside_only_after_a_yes() {
 
     // A used account is not asked about.
     let mut terminal = Terminal::start(&mut new.kukuri(&restore));
-    terminal.wait_for("is there already");
+    terminal.wait_for("already exists");
     assert_eq!(terminal.end(), Some(9));
 }
 

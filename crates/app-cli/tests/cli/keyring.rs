@@ -45,7 +45,13 @@ fn keyring_holds_the_keys_without_any_setting() {
 
             let keyring = session.locked_keyring();
             let said = run(&mut with_keyring(&home, &["join", "a"]), "");
-            said.check(6, &["error: the keyring is locked", "  do: unlock it"]);
+            said.check(
+                6,
+                &[
+                    "error: the keyring is locked",
+                    "  do: log in to the desktop",
+                ],
+            );
             drop(keyring);
             assert!(session.keyring_files() == bytes, "the bytes have changed");
 

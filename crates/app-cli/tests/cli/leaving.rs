@@ -127,7 +127,7 @@ fn slow_a_backup_has_the_owner_key_of_a_topic_that_was_left() {
     let paths = [&backup, &passphrase].map(|path| path.to_str().expect("a plain path"));
     ok(&old, &["backup", paths[0], "--passphrase-file", paths[1]]);
     ok(&new, &["restore", paths[0], "--passphrase-file", paths[1]]);
-    says(&new, &["topic", "join", "family"]).check(9, &["nothing was joined"]);
+    says(&new, &["topic", "join", "family"]).check(9, &["had a private topic"]);
     move_key(&new, "family", "owner.key");
 }
 

@@ -50,7 +50,7 @@ fn slow_a_private_topic_has_no_link_and_its_name_is_protected() {
     says(&home, &["topic", "link", "family"]).check(REFUSED, &["topic invite family"]);
     join(&home, &link).check(REFUSED, &["is a private one", "--public"]);
     ok(&home, &["topic", "leave", "family"]);
-    join(&home, &link).check(REFUSED, &["was a private topic", "--public"]);
+    join(&home, &link).check(REFUSED, &["had a private topic", "--public"]);
     assert_eq!(topics(&home), [""; 0]);
     ok(&home, &["topic", "join", &link, "--public"]);
     join(&home, &link).check(0, &[]);

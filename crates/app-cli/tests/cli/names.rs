@@ -32,10 +32,15 @@ fn check_reserved_names_join_nothing(node: Node) {
     }
     let names = ["family", "＃FAMILY", &family[..11], "club", "choir", "band"];
     for name in names.into_iter().chain(["@ken", "ken@home"]) {
+        let why = if name.contains('@') {
+            "nothing was joined"
+        } else {
+            "did not join the public topic"
+        };
         let chat = run(&mut home.kukuri(&["join", name]), "door code\n");
-        chat.check(REFUSED, &["nothing was joined", "--public"]);
+        chat.check(REFUSED, &[why, "--public"]);
         let joined = says(&home, &["topic", "join", name]);
-        joined.check(REFUSED, &["nothing was joined"]);
+        joined.check(REFUSED, &[why]);
         let posted = says(&home, &["post", name, "door code"]);
         posted.check(NOT_FOUND, &["you have not joined"]);
         for said in [chat, joined, posted] {

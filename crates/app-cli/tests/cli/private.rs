@@ -124,7 +124,8 @@ fn three_people_share_a_private_topic_until_one_is_removed() {
     let owner = |place: &str| mika.says(&["topic", "owner", "family", place, path(&file)]);
     owner("--to").check(0, &[]);
     let add = ["topic", "admin", "add", "family", "aoi"];
-    mika.says(&add).check(9, &["only the owner key"]);
+    mika.says(&add)
+        .check(9, &["needs the topic's owner key", "--from FILE"]);
     owner("--from").check(0, &[]);
     mika.says(&add).check(0, &[]);
     until("aoi is an admin", || {

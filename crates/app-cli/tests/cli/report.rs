@@ -242,7 +242,7 @@ fn a_report_names_nobody_and_nothing() {
     }
 
     let args = ["doctor", "--bundle", &file.to_string_lossy()];
-    run(&mut marked(&home, &args), "").check(9, &["is there already", "--overwrite"]);
+    run(&mut marked(&home, &args), "").check(9, &["already exists", "--overwrite"]);
     assert_eq!(fs::read_to_string(&file).expect("there"), report);
 
     node.signal(rustix::process::Signal::INT);

@@ -108,7 +108,7 @@ fn slow_an_owner_key_outlives_its_log_and_works_on_the_device_of_a_member() {
 
     let rescued = rescue(&mika);
     assert_eq!(rescued["closed"], json!(["family"]), "{rescued}");
-    check_stays_private(&mika, "family", "was a private topic");
+    check_stays_private(&mika, "family", "a private topic");
     let key = rescued["owner_key_files"][0].as_str().expect("a path");
     ok(&ken, &["topic", "owner", "family", "--from", key]);
 }

@@ -55,7 +55,7 @@ fn lines_of_a_pipe_are_commands() {
 fn slow_the_first_line_that_fails_ends_a_pipe_with_its_exit_code() {
     for scene in joined() {
         let said = shell(&scene, &[], "add a 1\nget never\nadd b 2\n");
-        said.check(8, &["there is no key 'never' here", "line 2: get never"]);
+        said.check(8, &["no value for the key 'never'", "line 2: get never"]);
         assert_eq!(scene.json(&["kv", "get", "lobby", "a"])["value"], "1");
         assert_eq!(
             scene.error(&["kv", "get", "lobby", "b"], 8)["code"],
@@ -128,7 +128,7 @@ fn slow_a_shell_on_a_terminal_completes_remembers_and_goes_on_after_an_error() {
     terminal.wait_for(&answer("odd"));
     // What fails does not end it, and Ctrl-C clears the line.
     terminal.press("get never\r");
-    terminal.wait_for("there is no key 'never' here");
+    terminal.wait_for("no value for the key 'never'");
     terminal.wait_for("#lobby");
     terminal.press("rubbish");
     terminal.wait_for("rubbish");
@@ -184,7 +184,7 @@ fn slow_the_history_file_keeps_no_message() {
     terminal.wait_for("#lobby  public topic");
     terminal.wait_for("#lobby");
     terminal.press(" get hidden\r");
-    terminal.wait_for("there is no key 'hidden' here");
+    terminal.wait_for("no value for the key 'hidden'");
     terminal.wait_for("#lobby");
     terminal.press("post the door code is 4711\r");
     terminal.wait_for("stored here");

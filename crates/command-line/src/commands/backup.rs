@@ -148,7 +148,7 @@ async fn may_replace(file: &Path) -> Result<bool, Failure> {
         return Err(BackupProblem::BackupExists { file }.into());
     }
     let question = say!(
-        "{file} is there already. Replace it? [y/N] ",
+        "{file} already exists. Replace it? [y/N] ",
         "{file} はもうあります。置き換えますか? [y/N] ",
         file = file.display()
     );

@@ -110,7 +110,7 @@ fn write(bundle: &Bundle, report: &str) -> Result<(), Failure> {
 
 fn is_there(path: &Path) -> Failure {
     let path = path.display();
-    let message = words!("{path} is there already", "{path} はすでにあります");
+    let message = words!("{path} already exists", "{path} はすでにあります");
     Failure::new(Code::Refused, message).hint(
         "name another file, or replace it with --overwrite",
         "別のファイルを指定するか、--overwrite で置き換えてください",

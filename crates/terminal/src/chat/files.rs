@@ -78,8 +78,8 @@ impl Chat {
         if files::reveals_location(&form, &file) && !form.with_location {
             self.transfers.held_back = Some(form.path);
             self.remark_plainly(&say!(
-                "{name} includes its location, and kukuri cannot remove it. To send it anyway, send the line again",
-                "{name} には撮影場所が入っていて、kukuri では取り除けません。それでも送信するには、同じ行をもう一度送ってください",
+                "{name} records where it was taken, and kukuri cannot remove that. To send it anyway, send the line again",
+                "{name} には撮影場所が記録されていて、kukuri では取り除けません。それでも送信するには、同じ行をもう一度送ってください",
                 name = text::one_line(&file.name)
             ));
             return Ok(());

@@ -107,8 +107,8 @@ pub fn ticket(ticket: &TicketPreview, now: UnixMs) -> String {
         "非公開トピック #{topic} の招待\n\
          招待した人: {by}\n\
          {end}\n\
-         確認の言葉: {words}\n\
-         招待した人に言葉を尋ねてください。違っていたら参加しないでください。",
+         照合ワード: {words}\n\
+         招待した人に照合ワードを尋ねてください。違っていたら参加しないでください。",
         topic = ticket.topic,
         by = by,
         end = end,

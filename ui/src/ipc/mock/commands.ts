@@ -41,8 +41,8 @@ const ABOUTS: Readonly<Record<string, string>> = {
 
 const BLOCKED = {
   ...mockError("vault_locked", "the keyring is locked", {
-    en: "unlock it, by logging in to the desktop or in its own program, and try again",
-    ja: "デスクトップにログインするか、キーリングのプログラムでロックを解除して、もう一度試してください",
+    en: "log in to the desktop, or unlock the keyring in your password manager, and try again",
+    ja: "デスクトップにログインするか、パスワード管理アプリでキーリングのロックを解除して、もう一度試してください",
   }),
   details: ["Secret Service gave no answer in 5 s: org.freedesktop.Secret.Error.IsLocked"],
 };

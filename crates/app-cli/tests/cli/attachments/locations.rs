@@ -47,7 +47,7 @@ fn slow_a_location_that_would_stay_needs_consent() {
     ] {
         let original = give(&mika, name, located(name));
         let line = format!("post lobby --attach {name}{option}");
-        says(&mika, &line).check(9, &["includes its location", hint]);
+        says(&mika, &line).check(9, &["records where it was taken", hint]);
         json(&mika, &format!("{line} --with-location"));
         assert!(
             printed(&mika, "file get lobby last -o -") == original,

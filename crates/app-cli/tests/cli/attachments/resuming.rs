@@ -100,5 +100,5 @@ fn slow_a_transfer_goes_on_after_ctrl_c_and_after_a_crash_of_either_side() {
     let _provider = up_near(&mika, &ken);
     getting.end().check(0, &[]);
     check_file(&ken, "copy", &data);
-    says(&ken, GET).check(9, &["is there already"]);
+    says(&ken, GET).check(9, &["already exists"]);
 }

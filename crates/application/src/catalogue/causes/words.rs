@@ -304,16 +304,16 @@ impl Cause {
                 "新しいバージョンの kukuri を使ってください"
             ),
             Cause::KeyringLocked => words!(
-                "unlock it, by logging in to the desktop or in its own program, and try again",
-                "デスクトップにログインするか、キーリングのプログラムでロックを解除して、もう一度試してください"
+                "log in to the desktop, or unlock the keyring in your password manager, and try again",
+                "デスクトップにログインするか、パスワード管理アプリでキーリングのロックを解除して、もう一度試してください"
             ),
             Cause::KeyringSlow => words!(
                 "look for a window of the keyring that waits for you, or restart the keyring",
                 "入力を待っているキーリングのウィンドウがないか探すか、キーリングを再起動してください"
             ),
             Cause::NoKeyring => words!(
-                "start the keyring of this desktop session, or keep the keys of a new profile in a file",
-                "このデスクトップのキーリングを起動するか、新しいプロファイルの鍵をファイルに保管してください"
+                "start your desktop's keyring, or keep the keys of a new profile in a file",
+                "デスクトップのキーリングを起動するか、新しいプロファイルの鍵をファイルに保管してください"
             ),
             Cause::Keys => words!(
                 "see where the keys of this profile are",

@@ -32,8 +32,8 @@ problems! {
             "a description has at most {limit} characters, this one has {chars}",
             "説明は {limit} 文字までです（{chars} 文字あります）";
         LocationInFile { name: String } => Refused,
-            "{name} includes its location, which the recipients would see",
-            "{name} には撮影場所が記録されていて、そのまま送られます",
+            "{name} records where it was taken, and the recipients would see that",
+            "{name} には撮影場所が記録されていて、送ると相手にも分かります",
             note = ("nothing was sent", "何も送信していません");
         NoSuchFile => NotFound,
             "no message or value of this topic has that file",

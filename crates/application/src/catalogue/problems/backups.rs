@@ -12,7 +12,7 @@ problems! {
             "プロファイル「{profile}」にはバックアップするものがありません",
             remedy = BackupRemedy::ExportKey;
         BackupExists { file: String } => Usage,
-            "{file} is there already",
+            "{file} already exists",
             "{file} はすでにあります",
             remedy = BackupRemedy::NameNewFileOrReplace;
         BackupHasMoreFiles { file: String, count: usize, size: String } => Usage,
@@ -115,7 +115,7 @@ problems! {
             "このパスフレーズでは {file} を開けません",
             note = ("kukuri has changed nothing", "何も変更していません");
         ProfileExists { profile: String, folder: String } => ProfileExists,
-            "profile \"{profile}\" is there already, in {folder}",
+            "profile \"{profile}\" already exists in {folder}",
             "プロファイル「{profile}」はすでに {folder} にあります",
             remedy = BackupRemedy::RestoreIntoNewProfile,
             note = ("it is not replaced", "上書きはしません");
@@ -148,10 +148,10 @@ remedies! {
     /// A remedy that concerns backups.
     BackupRemedy {
         ExportKey => "copy your key alone", "鍵だけを書き出してください";
-        NameNewFileOrReplace => "name a new file", "新しいファイルを指定してください";
+        NameNewFileOrReplace => "choose another file name", "別のファイル名を指定してください";
         KeepEarlierBackup =>
-            "keep that backup and name a new file",
-            "そのバックアップは残して、新しいファイルを指定してください";
+            "keep that backup and choose another file name",
+            "そのバックアップは残して、別のファイル名を指定してください";
         NameFileOrPipe => "name a file, or use a pipe", "ファイルを指定するか、パイプを使ってください";
         MakeRoomForCopy =>
             "make room on the disk of the profile, or name another folder in SQLITE_TMPDIR: a backup needs an unencrypted copy of the database for a moment",

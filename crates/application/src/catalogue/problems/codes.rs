@@ -67,7 +67,7 @@ meanings! {
     LinesRefused => "some lines were not sent", "送信できなかった行があります";
     NotConfirmed => "it was not confirmed", "確認されませんでした";
     StoreOccupied => "the store holds other keys", "移す先に別の鍵があります";
-    ProfileExists => "this profile is there already", "このプロファイルはもうあります";
+    ProfileExists => "this profile already exists", "このプロファイルはもうあります";
     Busy => "the node is busy", "ノードへの接続が多すぎます";
     Closed => "the node has stopped", "ノードが止まりました";
     Request => "the node did not understand the request", "ノードへの要求が正しくありません";

@@ -159,7 +159,7 @@ remedies! {
         TryAgain => "try again", "もう一度試してください";
         MakeIdentity =>
             "join a topic to create an account, or import your own key",
-            "トピックに参加すると作られます。手持ちの鍵も取り込めます";
+            "トピックに参加してアカウントを作るか、お持ちの鍵を取り込んでください";
         RestoreVault =>
             "put the profile's 'vault' file back beside its database",
             "プロファイルの 'vault' ファイルをデータベースの隣に戻してください";
@@ -173,8 +173,8 @@ remedies! {
             "put it into a file that only you can read",
             "自分だけが読めるファイルに書いてください";
         RetypePassphrase =>
-            "try again, or check the file that keyring.passphrase_file names",
-            "もう一度試すか、keyring.passphrase_file のファイルを確かめてください";
+            "try again, or check your passphrase file (keyring.passphrase_file)",
+            "もう一度試すか、パスフレーズのファイル（keyring.passphrase_file）を確かめてください";
         TrimPassphrase { file: String } =>
             "the first line of {file} begins or ends with blanks, which count as part of the passphrase: remove them",
             "{file} の最初の行の先頭か末尾に空白があります。空白もパスフレーズの一部になるので、取り除いてください";
@@ -188,11 +188,11 @@ remedies! {
             "log in to the desktop whose keyring has these keys, as the same user",
             "鍵のあるキーリングのデスクトップに、同じユーザーでログインしてください";
         StartKeyring =>
-            "start the keyring of this desktop session (the Secret Service on the bus that DBUS_SESSION_BUS_ADDRESS names) and try again",
-            "このデスクトップのキーリング（DBUS_SESSION_BUS_ADDRESS のバスにある Secret Service）を起動して、もう一度試してください";
+            "start your desktop's keyring and try again; if it is running, check DBUS_SESSION_BUS_ADDRESS",
+            "デスクトップのキーリングを起動して、もう一度試してください。すでに動いている場合は、DBUS_SESSION_BUS_ADDRESS を確かめてください";
         UnlockKeyring =>
-            "unlock it, by logging in to the desktop or in its own program, and try again",
-            "デスクトップにログインするか、キーリングのプログラムでロックを解除して、もう一度試してください";
+            "log in to the desktop, or unlock the keyring in your password manager, and try again",
+            "デスクトップにログインするか、パスワード管理アプリでキーリングのロックを解除して、もう一度試してください";
         InspectKeyring =>
             "look into the keyring's own program (for example Passwords and Keys), and try again",
             "キーリングのプログラム（「パスワードと鍵」など）を確かめて、もう一度試してください";

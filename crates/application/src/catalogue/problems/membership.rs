@@ -37,7 +37,7 @@ problems! {
         NotTheOwner => Refused,
             "this needs the topic's owner key",
             "これには所有者の鍵が必要です",
-            remedy = MemberRemedy::ListRoles;
+            remedy = MemberRemedy::AskOwnerOrImportKey;
         NotTheFirstDevice => Refused,
             "this device is limited: only a full device can do this",
             "このデバイスは制限付きです。これができるのは全機能のデバイスだけです";
@@ -195,6 +195,9 @@ remedies! {
             "このトピックの照合ワードをもう一度聞いてください。合っていれば、リクエストが届くまで双方で kukuri を動かしておいてください";
         ListMembers => "see who the members are", "メンバーを確かめてください";
         ListRoles => "see who has which role", "誰に権限があるか確かめてください";
+        AskOwnerOrImportKey =>
+            "ask the owner to do it. If you are the owner, use the device that has the key, or load the key from its file",
+            "所有者に頼んでください。あなたが所有者なら、鍵のあるデバイスで操作するか、鍵をファイルから読み込んでください";
         RotateElsewhere =>
             "change it on another device of yours, or ask another member to",
             "自分の別のデバイスで替えるか、ほかのメンバーに頼んでください";

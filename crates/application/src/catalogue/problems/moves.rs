@@ -60,7 +60,7 @@ remedies! {
             "ask the owner for an invite outside kukuri. To write here all the same, choose to stay",
             "kukuri 以外の方法で所有者に招待を頼んでください。それでもここに書くなら、留まることを選んでください";
         WaitOrStay { topic: TopicName } =>
-            "keep kukuri running until the owner's runs too. To write here all the same, choose to stay",
+            "keep kukuri running until the owner's kukuri is running too. To write here all the same, choose to stay",
             "所有者の kukuri が動くまで、こちらも動かしておいてください。それでもここに書くなら、留まることを選んでください";
         AcceptInviteFirst =>
             "accept the owner's invite to the new topic first",

@@ -123,8 +123,8 @@ problems! {
             "自己紹介は {PROFILE_ABOUT_CHARS_MAX} 文字までですが、{chars} 文字あります";
 
         NoEntry { key: EntryKey } => NoEntry,
-            "there is no key '{key}' here",
-            "キー '{key}' はここにありません",
+            "this device has no value for the key '{key}'",
+            "このデバイスには、キー '{key}' の値がありません",
             remedy = PostRemedy::ListEntries;
         EntryChanged { key: EntryKey, revision: EventId } => Conflict,
             "the key '{key}' is at revision {revision}",

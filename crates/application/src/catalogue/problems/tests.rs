@@ -69,7 +69,8 @@ fn json_is_read_by_its_kind_and_may_have_more_fields() {
 fn no_text_names_a_flag_or_a_command() {
     // After the program's name, these words go on with a sentence and begin no command.
     let prose = [
-        "itself", "could", "for", "has", "changed", "made", "cannot", "does", "is", "running",
+        "itself", "could", "for", "has", "changed", "made", "cannot", "does", "did", "is",
+        "running",
     ];
     for [name, en, ja] in all_rows() {
         for text in [en, ja] {

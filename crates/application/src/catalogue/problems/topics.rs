@@ -58,8 +58,8 @@ problems! {
             "you have not left #{topic}, so nothing was erased",
             "#{topic} にはまだ参加しているため、何も消去しませんでした";
         WasPrivate { topic: TopicRef } => Refused,
-            "{topic} was a private topic of yours, so nothing was joined",
-            "{topic} は以前あなたの非公開トピックだったため、参加しませんでした",
+            "you had a private topic called {topic}, so kukuri did not join the public topic of that name",
+            "以前 {topic} という名前の非公開トピックがあったため、同じ名前の公開トピックには参加しませんでした",
             remedy = TopicRemedy::AskToComeBack;
         PrivateInLostDatabase { topic: TopicRef } => Refused,
             "{topic} was a private topic in a database that this profile no longer has; nothing was joined",

@@ -8,7 +8,7 @@ problems! {
     /// A problem with a file that a user named.
     UserFileProblem {
         FileExists { file: String } => Usage,
-            "{file} is there already",
+            "{file} already exists",
             "{file} はすでにあります",
             remedy = UserFileRemedy::NameNewFile;
         FileUnreadable { file: String, cause: String } => NotFound,
@@ -27,7 +27,7 @@ problems! {
             "ディスクに空きがないため、{file} に書き込めません: {cause}",
             remedy = UserFileRemedy::MakeRoomOrNameAnother;
         ExportFolderTaken { folder: String } => Usage,
-            "{folder} is there already, and an export overwrites nothing",
+            "{folder} already exists, and an export overwrites nothing",
             "{folder} はすでにあります。エクスポートは上書きをしません",
             remedy = UserFileRemedy::NameEmptyFolder;
         ExportNotWritten { folder: String, cause: String } => ReadOnly,
@@ -61,7 +61,7 @@ problems! {
 remedies! {
     /// A remedy that concerns a file that a user named.
     UserFileRemedy {
-        NameNewFile => "name a new file", "新しいファイルを指定してください";
+        NameNewFile => "choose another file name", "別のファイル名を指定してください";
         CloseSecretFile =>
             "check that it still holds your secret, and give it the mode 0600",
             "中の秘密が書き換えられていないことを確かめてから、モードを 0600 にしてください";

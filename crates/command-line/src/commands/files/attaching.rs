@@ -76,8 +76,8 @@ pub async fn inspect(
 /// Asks whether a file may leave with its location.
 pub async fn allows_location(name: &str) -> Result<bool, Failure> {
     let question = say!(
-        "{name} includes its location, which the recipients would see. Send it with the location? [y/N] ",
-        "{name} には撮影場所が入っていて、そのまま送られます。撮影場所ごと送りますか？ [y/N] ",
+        "{name} records where it was taken, and the recipients would see that. Send it with the location? [y/N] ",
+        "{name} には撮影場所が記録されていて、送ると相手にも分かります。撮影場所ごと送りますか？ [y/N] ",
         name = name
     );
     Ok(is_yes(&ask(question).await?))

@@ -213,7 +213,7 @@ async fn locate(
 
 pub(super) fn is_there(path: &Path) -> Failure {
     let path = text::one_line(&path.display().to_string());
-    let message = words!("{path} is there already", "{path} はすでにあります");
+    let message = words!("{path} already exists", "{path} はすでにあります");
     Failure::new(Code::Refused, message).hint(
         "name another file with -o FILE, or replace it with -o FILE --overwrite",
         "-o FILE で別のファイルを指定するか、-o FILE --overwrite で上書きしてください",
