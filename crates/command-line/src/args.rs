@@ -182,8 +182,8 @@ pub enum Command {
     #[command(after_help = POST_EXAMPLES)]
     Post(PostArgs),
     #[command(about = pick(
-        "Print the messages of a topic, oldest first; with --json newest first",
-        "トピックのメッセージを古い順に表示する。--json では新しい順",
+        "Print a topic's messages, oldest first (newest first with --json)",
+        "トピックのメッセージを古い順に表示する（--json では新しい順）",
     ))]
     #[command(after_help = READ_EXAMPLES)]
     Read {
@@ -454,8 +454,8 @@ pub enum Command {
         author: Option<String>,
     },
     #[command(about = pick(
-        "Hide somebody's messages from yourself, or list the people whom you have muted",
-        "指定した人のメッセージを自分にだけ非表示にする、またはミュート中の人を表示する",
+        "Stop seeing somebody's messages, or list the people whom you have muted",
+        "指定した人のメッセージを自分の画面に表示しないようにする、またはミュート中の人を表示する",
     ))]
     #[command(after_help = MUTE_EXAMPLES)]
     Mute {

@@ -20,8 +20,8 @@ pub const FILE_WAIT_SECS: u64 = 30;
 #[derive(Debug, Subcommand)]
 pub enum FileCommand {
     #[command(about = pick(
-        "List the files of a topic's messages, oldest first; with --json newest first",
-        "トピックに送信されたファイルを古い順に表示する。--json では新しい順",
+        "List the files of a topic's messages, oldest first (newest first with --json)",
+        "トピックに送信されたファイルを古い順に表示する（--json では新しい順）",
     ))]
     #[command(alias = "ls", after_help = LIST_EXAMPLES)]
     List {

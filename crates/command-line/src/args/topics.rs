@@ -272,7 +272,7 @@ pub enum TopicCommand {
     #[command(after_help = REMOVE_EXAMPLES)]
     Remove(RemoveArgs),
     #[command(about = pick(
-        "Confirm the new key of a member who lost a device, with their five safety words",
+        "Use five safety words to confirm the new key of a member who lost a device",
         "デバイスをなくしたメンバーから照合ワードを聞き、新しい鍵を確認する",
     ))]
     #[command(after_help = CONFIRM_EXAMPLES)]
@@ -291,19 +291,19 @@ pub enum TopicCommand {
     Move(MoveArgs),
     #[command(about = pick(
         "Decide who may invite and remove people in a private topic",
-        "非公開トピックで人を招待し外せる人を決める",
+        "非公開トピックの管理者を指名する",
     ))]
     #[command(subcommand, after_help = ADMIN_EXAMPLES)]
     Admin(AdminCommand),
     #[command(about = pick(
-        "Move a private topic's owner key to a file, bring it back, or use it to join again",
-        "非公開トピックの所有者の鍵をファイルに移す、戻す、またはその鍵で参加し直す",
+        "Move a private topic's owner key to or from a file, or use the key to rejoin the topic",
+        "非公開トピックの所有者の鍵をファイルに移す、ファイルから戻す、またはその鍵で参加し直す",
     ))]
     #[command(after_help = OWNER_EXAMPLES)]
     Owner(OwnerArgs),
     #[command(about = pick(
         "Replace the secret with which a private topic is encrypted",
-        "非公開トピックの暗号化に使う秘密を新しくする",
+        "非公開トピックの暗号鍵を新しくする",
     ))]
     #[command(after_help = ROTATE_EXAMPLES)]
     Rotate {
@@ -312,7 +312,7 @@ pub enum TopicCommand {
     },
     #[command(about = pick(
         "Show the log of a private topic: who joined, was removed or became an admin",
-        "非公開トピックで、誰がいつ、誰を入れ、外し、管理者にしたかを表示する",
+        "非公開トピックの履歴（参加、メンバーの削除、管理者の指名）を表示する",
     ))]
     #[command(after_help = LOG_EXAMPLES)]
     Log {
@@ -343,8 +343,8 @@ pub enum InvitesCommand {
 #[derive(Debug, Subcommand)]
 pub enum AdminCommand {
     #[command(about = pick(
-        "Let a member invite and remove people",
-        "メンバーが人を招待し外せるようにする",
+        "Make a member an admin, who can invite and remove people",
+        "メンバーを管理者にする",
     ))]
     Add {
         #[arg(help = shared::topic())]
