@@ -107,6 +107,19 @@ async fn a_mistyped_shared_secret_is_explained_and_mended_by_joining_again() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_sync_waits_for_a_machine_that_this_one_has_never_met() {
+    let [laptop, pi] = &machines(&Hub::new()).await;
+    laptop.join_lab(SECRET).await;
+    let syncing = laptop.client.sync_topics(None, 300_000, true);
+    let joining = async {
+        settle().await;
+        pi.join_lab(SECRET).await
+    };
+    let (synced, _) = tokio::join!(syncing, joining);
+    assert!(synced.expect("synced")[0].met);
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_removed_machine_returns_with_the_shared_secret() {
     let [desk, pi] = &machines(&Hub::new()).await;
     for machine in [desk, pi] {

@@ -246,7 +246,7 @@ async fn exchange(topic: &TopicHandle, best: &mut Comparison) -> Result<(), Stor
 }
 
 /// The neighbours that are members. `None` if waiting for one is pointless: the topic has stopped, this device is not a
-/// member, or it is the only device and no invite can still be used.
+/// member, or it is the only device and nobody can enter by an invite or a shared secret.
 async fn connected_members(topic: &TopicHandle) -> Option<Vec<PeerId>> {
     let peers = topic.peers().await.ok()?.into_iter().map(|peer| peer.id);
     let Some(group) = topic.group() else {
@@ -257,7 +257,9 @@ async fn connected_members(topic: &TopicHandle) -> Option<Vec<PeerId>> {
         Standing::Waiting => true,
         Standing::In => {
             let mut invites = members::invites(&roster).into_iter();
-            roster.state.places.len() > 1 || invites.any(|invite| !invite.is_closed)
+            roster.state.places.len() > 1
+                || roster.has_shared_secret()
+                || invites.any(|invite| !invite.is_closed)
         }
         _ => false,
     };
