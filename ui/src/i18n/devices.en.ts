@@ -154,7 +154,7 @@ export const devicesEn = {
       why: "These people joined recently. One of them may be the thief, who can choose any name.",
       by: (who: string, inviter: string) => `${who}, invited by ${inviter}`,
       inYourName: (who: string) => `${who}, invited in your name`,
-      byOwnerKey: (who: string) => `${who}, who joined with the owner key`,
+      byOwnerKey: (who: string) => `${who}, who created the topic or joined with the owner key`,
       how: "Phone each of them, and compare the short form of their key. They find it in Settings, under “You” and “Details”. Have an admin remove anybody whom you cannot confirm.",
       allClear: "I have checked them all",
     },

@@ -154,7 +154,7 @@ export const devicesJa: typeof devicesEn = {
       why: "次の人たちは最近参加しました。盗んだ人はどんな名前でも名乗れるため、この中にいるおそれがあります。",
       by: (who, inviter) => `${who}：${inviter} の招待で参加`,
       inYourName: (who) => `${who}：あなた名義の招待で参加`,
-      byOwnerKey: (who) => `${who}：所有者の鍵で参加`,
+      byOwnerKey: (who) => `${who}：トピックを作成、または所有者の鍵で参加`,
       how: "一人ずつ電話して、鍵の短縮形が同じか確かめてください。短縮形は、相手の「設定」の「あなた」にある「詳細」に表示されます。確かめられない人は、管理者に外してもらってください。",
       allClear: "全員を確かめました",
     },
