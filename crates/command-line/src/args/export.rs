@@ -16,10 +16,12 @@ pub(super) const USAGE: &str =
 pub(super) const EXPORT_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "Open index.html in the folder; it needs neither kukuri nor a network. Deleted, hidden and disappearing\n\
-         messages are left out, and so are invites and keys. Messages of people whom you have muted are included.\n\
+         messages are left out, and so are invites and keys. Messages of people whom you have muted are included,\n\
+         and so are those that were deleted while a device was lost.\n\
          The folder is not encrypted. kukuri cannot restore messages from it: for that, use `kukuri backup`.",
         "フォルダーの index.html を開いてください。kukuri もネットワークも要りません。削除済みや非表示のメッセージ、\n\
-         消えるメッセージ、招待、鍵は含めません。ミュートした人のメッセージは含めます。フォルダーは暗号化されません。\n\
+         消えるメッセージ、招待、鍵は含めません。ミュートした人のメッセージと、デバイスの紛失中に\n\
+         削除されたメッセージは含めます。フォルダーは暗号化されません。\n\
          ここからメッセージを復元することはできないので、復元に備えるには `kukuri backup` を使ってください。",
     ),
     Examples(&[

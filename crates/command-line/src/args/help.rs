@@ -164,7 +164,7 @@ mod tests {
         in_japanese(|| {
             let mut command = in_users_language(Cli::command());
             let help = command.render_long_help().to_string();
-            for english in ["Print help", "Talk in topics", "Set a configuration"] {
+            for english in ["Print help", "Chat and share data", "Set a configuration"] {
                 assert!(!help.contains(english), "{help}");
             }
             let shown = command

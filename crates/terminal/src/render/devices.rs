@@ -471,8 +471,8 @@ fn named_member(member: &NamedMember) -> String {
             inviter = name_with_key(inviter)
         ),
         None => say!(
-            "{who}, who came in by the owner key",
-            "{who}、所有者の鍵で参加",
+            "{who}, who created the topic or joined with the owner key",
+            "{who}、トピックの作成者か、所有者の鍵で参加した人",
             who = who
         ),
     }
