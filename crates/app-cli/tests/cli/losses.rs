@@ -394,7 +394,7 @@ fn slow_the_checklist_names_a_thiefs_profile_and_waits_for_every_device() {
     let laptop = member(&mika, "hana");
     let _laptop = up(&laptop);
     let _baba = member(&mika, "baba");
-    ok(&mika, &["topic", "admin", "family", "hana"]);
+    ok(&mika, &["topic", "admin", "add", "family", "hana"]);
     let (hana, _hana) = phone_of(&laptop, "--full");
     ok(&laptop, &["device", "rename", "laptop"]);
     let oma = member(&laptop, "oma");

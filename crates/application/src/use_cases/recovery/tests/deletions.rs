@@ -25,7 +25,9 @@ async fn check_only_hidden(thief: &Device, ken: &Device, topic: &str, [hers, his
     for (id, content) in [(hers, "worth keeping"), (his, "")] {
         let posts = ken.client.posts(name(topic), vec![id]).await.expect("read");
         assert!(posts[0].deleted_at.is_some());
-        assert_eq!(posts[0].event.content(), content);
+        // A further line may name a file.
+        let text = posts[0].event.content().lines().next();
+        assert_eq!(text.unwrap_or_default(), content);
     }
 }
 

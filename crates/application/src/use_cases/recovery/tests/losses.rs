@@ -278,9 +278,7 @@ async fn a_phone_hears_of_a_loss_through_another_topic_if_the_backup_is_older_th
     let has_heard = |own: &OwnDevicesView| own.is_closed && !own.checklist.removed.is_empty();
     let own = phone.wait_for_list("the phone closes", has_heard).await;
     assert_eq!(own.checklist.removed[0].peer_id, laptop.peer());
-    // The phone cannot tell the restored device from a thief's copy.
-    assert_eq!(own.checklist.unpaired, []);
-    assert!(phone.view_of(&restored).await.is_some());
+    assert_eq!(own.checklist.unpaired, [restored.peer()]);
 
     phone
         .client

@@ -41,6 +41,8 @@ async fn recover_and_post() {
     ken.follow(mika).await;
     ken.client.move_topic(name("family")).await.expect("moved");
     sleep(OUTAGE).await;
+    let moved = phone.client.move_topic(name("family")).await;
+    moved.expect("moved");
     phone.post("family", "only for us").await;
     sleep(OUTAGE).await;
 

@@ -93,12 +93,14 @@ async fn a_profile_that_an_admins_thief_invites_is_named(
     #[values(true, false)] is_before_report: bool,
 ) {
     let [ken, laptop] = family().await;
+    let desktop = laptop.paired(DeviceKind::Full).await;
+    sleep(OUTAGE).await;
+    let [ken, laptop, desktop] = after_a_month([ken, laptop, desktop]).await;
     let hana = laptop.client.author();
     ken.client
         .name_admin(name("family"), hana)
         .await
         .expect("named");
-    let desktop = laptop.paired(DeviceKind::Full).await;
     sleep(OUTAGE).await;
     let oma = laptop.neighbour().await;
     let backup = laptop.back_up().await;

@@ -322,6 +322,16 @@ async fn messages_wait_while_the_own_lost_device_may_still_read() {
 
     ann.connect(&hub, &[&bob, &cleo], true);
     sleep(3 * SETTLE).await;
+    // The family is young, so its line names everybody.
+    assert_eq!(ann.talk_view("@bob").await.hold, Some(Hold::LostDevice));
+    let own = ann.client.own_devices().await.expect("listed");
+    let mut lines = own.checklist.lines.into_iter();
+    let code = lines.find_map(|line| line.all_clear).expect("a code");
+    let cleared = ann.client.give_all_clear(name("family"), &code).await;
+    cleared.expect("it is the code of the line");
+    let revoked = cleo.client.revoke(name("family"), None, None).await;
+    revoked.expect("revoked");
+    sleep(3 * SETTLE).await;
     assert_eq!(ann.talk_view("@bob").await.hold, None);
     assert_eq!(shown(&bob.request().await.lines), ["Ann: one"]);
 }
