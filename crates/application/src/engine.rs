@@ -39,6 +39,7 @@ pub(crate) mod key_requests;
 mod leaving;
 mod listeners;
 pub(crate) mod local;
+mod locking;
 mod mail;
 pub mod members;
 pub(crate) mod pins;
@@ -66,7 +67,7 @@ pub(crate) mod welcomes;
 use std::{
     collections::HashMap,
     sync::{
-        Arc, Mutex, OnceLock, PoisonError,
+        Arc, Mutex, OnceLock,
         atomic::{AtomicBool, Ordering},
     },
     time::Duration,
@@ -116,6 +117,7 @@ pub(crate) use comparison::Comparison;
 pub use entries::{Condition, EntryWrite};
 pub use group_handle::{GroupError, GroupHandle};
 pub use handle::{PostError, Posted, TopicHandle};
+pub(crate) use locking::lock;
 pub use private::PrivateError;
 pub use roster::Roster;
 pub use sources::{ConfiguredPeersSource, KnownPeersSource};
@@ -683,7 +685,7 @@ impl Engine {
                     circle.network_changed().await;
                 }
             }
-            for farewell in self.lock_farewells().values() {
+            for farewell in lock(&self.inner.farewells).values() {
                 farewell.network_changed();
             }
         })
@@ -700,7 +702,7 @@ impl Engine {
                 .drain()
                 .map(|(_, joined)| joined)
                 .collect();
-            let farewells = std::mem::take(&mut *self.lock_farewells());
+            let farewells = std::mem::take(&mut *lock(&self.inner.farewells));
             let topics = futures_util::future::join_all(all.into_iter().map(finish));
             let farewells =
                 futures_util::future::join_all(farewells.into_values().map(Hidden::end));
@@ -715,10 +717,7 @@ impl Engine {
     }
 
     fn lock_topics(&self) -> std::sync::MutexGuard<'_, HashMap<TopicId, Joined>> {
-        self.inner
-            .topics
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
+        lock(&self.inner.topics)
     }
 }
 

@@ -46,6 +46,7 @@ use super::{
     group_handle::{FromTopic, GroupLink},
     handle::{Command, Keeper, PostError, Snapshot, TopicHandle, Twin},
     listeners::Listeners,
+    lock,
     task_set::TaskSet,
     tasks::{
         Done, Outgoing, answer, ask_author, failed_record, find_partner, load_unsent, none_of,
@@ -360,7 +361,7 @@ impl Actor {
         if let Err(error) = self.ports.network.leave(self.keys.swarm).await {
             tracing::debug!(%error, "leaving a topic of a closed network");
         }
-        self.lock_schedule().leave(&self.keys.id);
+        lock(&self.schedule).leave(&self.keys.id);
     }
 
     // --- what happens ----------------------------------------------------------------------

@@ -8,12 +8,12 @@
 
 use std::{
     collections::{BTreeSet, HashMap},
-    sync::{Mutex, MutexGuard, PoisonError},
+    sync::Mutex,
 };
 
 use kukuri_domain::{EventId, Hlc, SignedEvent, VerifiedEvent, timer::Timer};
 
-use crate::ports::TopicBook;
+use crate::{engine::lock, ports::TopicBook};
 
 /// How long the user's own writes stay in `OwnWrites` at most. Members fetch a burst of writes within seconds.
 pub(super) const OWN_WRITES_KEPT_MS: u64 = 10_000;
@@ -36,24 +36,20 @@ impl<T: Clone> Cached<T> {
         F: Future<Output = Result<T, E>>,
     {
         let revision = book.revision();
-        let cached = self.lock().clone();
+        let cached = lock(&self.0).clone();
         if let Some((_, value)) = cached.filter(|(stamp, _)| Some(*stamp) == revision) {
             return Ok(value);
         }
         let value = read().await?;
-        *self.lock() = revision.map(|revision| (revision, value.clone()));
+        *lock(&self.0) = revision.map(|revision| (revision, value.clone()));
         Ok(value)
     }
 
     /// Changes the cached value, if there is one.
     pub(super) fn update(&self, change: impl FnOnce(&mut T)) {
-        if let Some((_, value)) = &mut *self.lock() {
+        if let Some((_, value)) = &mut *lock(&self.0) {
             change(value);
         }
-    }
-
-    fn lock(&self) -> MutexGuard<'_, Option<(u64, T)>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

@@ -5,12 +5,12 @@
 
 use std::{
     collections::BTreeSet,
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    sync::{Arc, Mutex},
 };
 
 use kukuri_domain::{EventId, roster::EpochKeys};
 
-use crate::ports::NetworkError;
+use crate::{engine::lock, ports::NetworkError};
 
 /// The epoch in which a topic sends. Clones share it.
 #[derive(Clone, Default)]
@@ -33,7 +33,7 @@ struct State {
 impl Current {
     /// Moves to an epoch whose gossip topic is joined.
     pub(super) fn set(&self, epoch: Option<(EventId, Arc<EpochKeys>)>) {
-        self.lock().joined = epoch;
+        lock(&self.0).joined = epoch;
     }
 
     /// Allows sending only in the epochs `good`, with immediate effect.
@@ -41,19 +41,15 @@ impl Current {
     /// The news of a removal takes a moment to reach the topic's actor, which may meanwhile try to send a post under
     /// the old keys. That send fails here, and the sync in the next epoch delivers the post.
     pub(super) fn allow_only(&self, good: BTreeSet<EventId>) {
-        self.lock().good = good;
+        lock(&self.0).good = good;
     }
 
     /// The keys to send with. Fails if no epoch is joined, or if the joined one is no longer allowed.
     pub(super) fn get(&self) -> Result<Arc<EpochKeys>, NetworkError> {
-        let state = self.lock();
+        let state = lock(&self.0);
         match &state.joined {
             Some((id, keys)) if state.good.contains(id) => Ok(keys.clone()),
             _ => Err(NetworkError::NotJoined),
         }
-    }
-
-    fn lock(&self) -> MutexGuard<'_, State> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

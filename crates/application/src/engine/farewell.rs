@@ -6,11 +6,6 @@
 //!
 //! The callers hold the engine's mutex `Inner::changing`, so that a topic never has two memberships.
 
-use std::{
-    collections::HashMap,
-    sync::{MutexGuard, PoisonError},
-};
-
 use futures_util::future::BoxFuture;
 use kukuri_domain::{SignedEvent, TopicId};
 use kukuri_protocol::membership::{Command, Membership};
@@ -22,6 +17,7 @@ use super::{
     Engine, GroupHandle, Stopped, end_task,
     group::Group,
     group_handle::FromTopic,
+    lock,
     stopped::{self, is_leave_due},
 };
 use crate::ports::StoreError;
@@ -78,7 +74,7 @@ impl Engine {
             }
             hidden.group.end_when_told().await;
             {
-                let mut farewells = self.lock_farewells();
+                let mut farewells = lock(&self.inner.farewells);
                 farewells.retain(|_, farewell| !farewell.task.is_finished());
                 farewells.insert(id, hidden);
             }
@@ -103,7 +99,7 @@ impl Engine {
 
     /// Ends the topic's hidden membership, if one runs.
     pub(super) async fn end_farewell(&self, id: TopicId) {
-        let farewell = self.lock_farewells().remove(&id);
+        let farewell = lock(&self.inner.farewells).remove(&id);
         if let Some(farewell) = farewell {
             farewell.end().await;
         }
@@ -127,10 +123,5 @@ impl Engine {
             task: tokio::spawn(group.run_hidden(cancel.clone()).instrument(span)),
             cancel,
         }
-    }
-
-    pub(super) fn lock_farewells(&self) -> MutexGuard<'_, HashMap<TopicId, Hidden>> {
-        let farewells = self.inner.farewells.lock();
-        farewells.unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -10,7 +10,7 @@ use kukuri_domain::{TopicId, roster::OwnerKey};
 use kukuri_protocol::membership::Refused;
 
 use super::{
-    Engine, GroupError, PrivateError, Roster, Stopped, TopicHandle, finish,
+    Engine, GroupError, PrivateError, Roster, Stopped, TopicHandle, finish, lock,
     private::{damaged, me},
     stopped::{self, record_leave},
 };
@@ -185,7 +185,7 @@ impl Engine {
     /// The roster of a topic whose membership task runs, even if that runs only to tell the members of a leave.
     pub(crate) async fn running_roster(&self, id: TopicId) -> Option<Roster> {
         let joined = self.topic(&id).and_then(|topic| topic.group);
-        let group = joined.or_else(|| Some(self.lock_farewells().get(&id)?.group.clone()))?;
+        let group = joined.or_else(|| Some(lock(&self.inner.farewells).get(&id)?.group.clone()))?;
         // The task may end at any moment. The result is then `None`, as if it had not been running.
         group.roster().await.ok()
     }

@@ -10,7 +10,7 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    sync::{Arc, Mutex},
 };
 
 use kukuri_domain::{AuthorId, PeerId, TopicId, UnixMs, limits::ACTIVE_MS, wire::ReadMark};
@@ -18,7 +18,7 @@ use kukuri_protocol::json::{flag_key, record_key};
 use serde::{Deserialize, Serialize};
 use tokio::sync::{OnceCell, watch};
 
-use super::{Ports, audience::Audience};
+use super::{Ports, audience::Audience, lock};
 use crate::{
     ports::{Clock, RecordChanges, RecordKey, Records, StoreError, TopicBook, apply_records},
     views::{Changed, NodeEvent, PersonPresence, PresenceView, ReadView, TypingView},
@@ -123,7 +123,7 @@ impl PresenceBoard {
         let now = self.clock.now().unix;
         // A stored time may lie in the future if the clock was wrong. Such a time is not shown.
         let trusted = |at: UnixMs| Some(at).filter(|at| !at.is_ahead_of(now));
-        let state = self.lock();
+        let state = lock(&self.state);
         // Merge the topics: for each person, collect their online devices and the latest time that any was seen.
         let mut people: BTreeMap<AuthorId, (BTreeSet<PeerId>, Option<UnixMs>)> = BTreeMap::new();
         for ((_, device), at) in &state.last_seen {
@@ -186,7 +186,7 @@ impl PresenceBoard {
     /// When each device of a topic was last seen there; the present if it is online.
     pub(crate) fn last_seen_in(&self, topic: TopicId) -> BTreeMap<PeerId, UnixMs> {
         let now = self.clock.now().unix;
-        let sightings = self.lock().sightings(now).into_iter();
+        let sightings = lock(&self.state).sightings(now).into_iter();
         let here = sightings.filter(|((of, _), at)| *of == topic && !at.is_ahead_of(now));
         here.map(|((_, device), at)| (device.endpoint, at))
             .collect()
@@ -204,7 +204,7 @@ impl PresenceBoard {
         let mut has_changed = false;
         for ((person, endpoint), at) in heard_at.into_iter().filter(|(_, at)| !at.is_ahead_of(now))
         {
-            let mut state = self.lock();
+            let mut state = lock(&self.state);
             let known = state
                 .last_seen
                 .entry((topic, PersonDevice { person, endpoint }))
@@ -261,7 +261,7 @@ impl PresenceBoard {
 
     /// The stored read marks of a topic.
     pub(super) fn marks_in(&self, topic: TopicId) -> Vec<ReadMark> {
-        let state = self.lock();
+        let state = lock(&self.state);
         let here = state.marks.iter().filter(|((of, _, _), _)| *of == topic);
         let marks = here.map(|(&(_, reader, author), &until)| ReadMark {
             reader,
@@ -274,7 +274,7 @@ impl PresenceBoard {
     /// Keeps the read marks in which the user is the reader or the author. Notifies the subscribers if somebody has
     /// read more of the user's posts.
     pub(super) fn publish_marks(&self, topic: TopicId, marks: impl Iterator<Item = ReadMark>) {
-        let mut state = self.lock();
+        let mut state = lock(&self.state);
         let mut has_changed = false;
         for mark in marks.filter(|mark| mark.reader == self.own || mark.author == self.own) {
             let key = (topic, mark.reader, mark.author);
@@ -289,7 +289,7 @@ impl PresenceBoard {
 
     /// Replaces the presence in a topic, and tells the subscribers if it has changed.
     pub(super) fn publish(&self, topic: TopicId, presence: TopicPresence) {
-        let mut state = self.lock();
+        let mut state = lock(&self.state);
         let before = state.topics.remove(&topic).unwrap_or_default();
         let now = self.clock.now().unix;
         let gone = before.online.difference(&presence.online);
@@ -319,7 +319,7 @@ impl PresenceBoard {
             let marks = READ_MARKS.find_in(&records)?.unwrap_or_default();
             let typing = TYPING_OFF.find_in(&records)?.is_none();
             let reading = READING_OFF.find_in(&records)?.is_none();
-            let mut state = self.lock();
+            let mut state = lock(&self.state);
             for (topic, device, at) in sightings {
                 state.last_seen.entry((topic, device)).or_insert(at);
             }
@@ -339,7 +339,7 @@ impl PresenceBoard {
     pub(super) async fn save_if_due(&self) {
         let now_ms = self.clock.now().mono_ms;
         {
-            let mut state = self.lock();
+            let mut state = lock(&self.state);
             if now_ms < state.saved_at_ms + SAVE_EVERY_MS {
                 return;
             }
@@ -372,7 +372,7 @@ impl PresenceBoard {
 
     /// Forgets the topics that are not in `joined`, and returns the times and marks as records to store.
     fn records_of(&self, joined: &BTreeSet<TopicId>) -> RecordChanges {
-        let mut state = self.lock();
+        let mut state = lock(&self.state);
         state
             .last_seen
             .retain(|(topic, _), _| joined.contains(topic));
@@ -394,10 +394,6 @@ impl PresenceBoard {
     fn notify(&self) {
         self.audience
             .broadcast(NodeEvent::changed(Changed::Presence));
-    }
-
-    fn lock(&self) -> MutexGuard<'_, State> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

@@ -4,15 +4,12 @@
 //! year ahead would erase every message that expires in that year. After the last agreement with a member or a relay,
 //! the time advances monotonically, so a later jump of the wall clock cannot move it forward.
 
-use std::{
-    collections::BTreeMap,
-    sync::{Mutex, MutexGuard, PoisonError},
-};
+use std::{collections::BTreeMap, sync::Mutex};
 
 use kukuri_domain::{Now, UnixMs, limits::EVENT_FUTURE_MS_MAX};
 use tokio::sync::Notify;
 
-use crate::ports::Clock;
+use crate::{engine::lock, ports::Clock};
 
 #[derive(Debug, Default)]
 pub(crate) struct SecondClock {
@@ -32,7 +29,7 @@ impl SecondClock {
             return;
         }
         let unix = theirs.min(now.unix);
-        let earlier = self.last().replace(Now { unix, ..now });
+        let earlier = lock(&self.last).replace(Now { unix, ..now });
         if earlier.is_none_or(|earlier| !agree(advance(earlier, now), now.unix)) {
             self.caught_up.notify_one();
         }
@@ -44,7 +41,7 @@ impl SecondClock {
         if clock.is_synchronised() == Some(true) {
             return Some(now.unix);
         }
-        self.last().map(|last| advance(last, now).min(now.unix))
+        lock(&self.last).map(|last| advance(last, now).min(now.unix))
     }
 
     /// Waits for the first agreement after a start, a sleep or a jump of the clock. Cancel safe.
@@ -55,21 +52,17 @@ impl SecondClock {
     /// Records the time that a mailbox relay has told, whether or not it agrees with ours.
     pub(crate) fn record_relay(&self, host: &str, unix: UnixMs, now: Now) {
         self.record(ahead_ms(unix, now), now);
-        let mut relays = self.relays.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut relays = lock(&self.relays);
         relays.insert(host.to_owned(), Now { unix, ..now });
     }
 
     /// The host of each relay that has told its time, and the milliseconds by which its clock is ahead of ours.
     pub(crate) fn list_relay_clocks(&self, now: Now) -> Vec<(String, i64)> {
-        let relays = self.relays.lock().unwrap_or_else(PoisonError::into_inner);
+        let relays = lock(&self.relays);
         let clocks = relays.iter();
         Vec::from_iter(
             clocks.map(|(host, told)| (host.clone(), ahead_ms(advance(*told, now), now))),
         )
-    }
-
-    fn last(&self) -> MutexGuard<'_, Option<Now>> {
-        self.last.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

@@ -9,7 +9,7 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    sync::{Arc, Mutex},
     time::Duration,
 };
 
@@ -22,7 +22,7 @@ use tokio::{
 
 use crate::{
     Failure,
-    engine::{Engine, Ports, members},
+    engine::{Engine, Ports, lock, members},
     ports::{Page, Receipt},
     views::MemberView,
 };
@@ -85,7 +85,7 @@ impl Confirmations {
     /// Asks whenever a round is due, until the future is dropped.
     pub(crate) async fn run(self) {
         loop {
-            let next = self.open().values().map(|round| round.at).min();
+            let next = lock(&self.open).values().map(|round| round.at).min();
             match next {
                 Some(at) => drop(timeout_at(at, self.posted.notified()).await),
                 None => self.posted.notified().await,
@@ -106,14 +106,14 @@ impl Confirmations {
     fn schedule(&self, topic: TopicId, number: u32) {
         let delay = FIRST_DELAY.saturating_mul(2_u32.saturating_pow(number));
         let at = Instant::now() + delay.min(DELAY_MAX);
-        let mut open = self.open();
+        let mut open = lock(&self.open);
         let round = open.entry(topic).or_insert(Round { at, number });
         (round.at, round.number) = (round.at.min(at), round.number.min(number));
     }
 
     fn take_due(&self) -> BTreeMap<TopicId, Round> {
         let now = Instant::now();
-        let mut open = self.open();
+        let mut open = lock(&self.open);
         let (due, later) = open.iter().partition(|(_, round)| round.at <= now);
         *open = later;
         due
@@ -177,9 +177,5 @@ impl Confirmations {
             recorded?;
         }
         Ok(is_open)
-    }
-
-    fn open(&self) -> MutexGuard<'_, BTreeMap<TopicId, Round>> {
-        self.open.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -51,11 +51,7 @@ mod syncing;
 mod views;
 mod wanting;
 
-use std::{
-    collections::BTreeSet,
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
-    time::Duration,
-};
+use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use futures_util::future::{BoxFuture, join_all};
 use kukuri_domain::TopicId;
@@ -66,7 +62,7 @@ use tokio::{
 
 use crate::{
     Failure,
-    engine::{Engine, EventFilter, Ports, TopicHandle, reserve::DiskReserve},
+    engine::{Engine, EventFilter, Ports, TopicHandle, lock, reserve::DiskReserve},
     ports::{FileKey, FileNetwork, FileStore, Metering, Pictures},
     use_cases::{export_disk::ExportDisk, preferences::Reader},
     views::{Availability, FileProgress, Standing, TopicEvent},
@@ -384,8 +380,4 @@ impl Files {
             topic.announce(event);
         }
     }
-}
-
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -10,7 +10,7 @@ mod requests;
 use std::{
     collections::VecDeque,
     pin::pin,
-    sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError},
+    sync::{Arc, Mutex, OnceLock},
     time::Duration,
 };
 
@@ -19,7 +19,7 @@ use tracing::{Instrument as _, error_span};
 
 use crate::{
     catalogue::{failure::Failure, problems::OperationProblem},
-    engine::Engine,
+    engine::{Engine, lock},
     views::{NodeEvent, OperationKind, OperationResult, OperationView, TopicEvent},
 };
 
@@ -69,7 +69,7 @@ impl Operations {
     where
         F: Future<Output = Result<OperationResult, Failure>> + Send + 'static,
     {
-        let mut table = self.table();
+        let mut table = lock(&self.table);
         let running = table.operations.iter().filter(|other| !other.is_finished());
         for other in running.filter(|other| other.kind == kind) {
             match kind {
@@ -96,7 +96,7 @@ impl Operations {
     }
 
     pub(crate) fn list(&self) -> Vec<OperationView> {
-        let table = self.table();
+        let table = lock(&self.table);
         table.operations.iter().map(|one| one.view()).collect()
     }
 
@@ -113,7 +113,7 @@ impl Operations {
     /// Cancels all operations, and waits until they have finished.
     pub(crate) async fn shutdown(&self) {
         let mut tasks = {
-            let mut table = self.table();
+            let mut table = lock(&self.table);
             for operation in &table.operations {
                 operation.progress.cancel();
             }
@@ -123,13 +123,9 @@ impl Operations {
     }
 
     fn find(&self, id: u32) -> Result<Arc<Operation>, Failure> {
-        let table = self.table();
+        let table = lock(&self.table);
         let found = table.operations.iter().find(|one| one.id == id).cloned();
         found.ok_or_else(|| OperationProblem::NoOperation { id }.into())
-    }
-
-    fn table(&self) -> MutexGuard<'_, Table> {
-        self.table.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

@@ -3,15 +3,11 @@
 //! The page waits a few seconds before it deletes a post, and registers the post here meanwhile. If the program ends
 //! first, it calls `flush`, which deletes the posts before the node stops.
 
-use std::{
-    collections::BTreeSet,
-    sync::{Mutex, MutexGuard, PoisonError},
-    time::Duration,
-};
+use std::{collections::BTreeSet, sync::Mutex, time::Duration};
 
 use kukuri_domain::{EventId, TopicRef};
 
-use crate::{Failure, client::Client, views::TopicEvent};
+use crate::{Failure, client::Client, engine::lock, views::TopicEvent};
 
 /// How long the program waits at most, before it exits, for members to confirm the deletions.
 const CONFIRMATION_MAX: Duration = Duration::from_secs(3);
@@ -23,7 +19,7 @@ pub struct PendingDeletions(Mutex<Vec<(TopicRef, EventId)>>);
 impl PendingDeletions {
     /// Adds a post, or removes it because it was deleted or the user undid that.
     pub fn set(&self, topic: TopicRef, id: EventId, is_pending: bool) {
-        let mut posts = self.lock();
+        let mut posts = lock(&self.0);
         posts.retain(|(_, other)| *other != id);
         if is_pending {
             posts.push((topic, id));
@@ -35,7 +31,7 @@ impl PendingDeletions {
     /// # Errors
     /// When the node does not answer. The next start then deletes the posts.
     pub async fn flush(&self, client: &Client) -> Result<(), Failure> {
-        let posts = std::mem::take(&mut *self.lock());
+        let posts = std::mem::take(&mut *lock(&self.0));
         if posts.is_empty() {
             return Ok(());
         }
@@ -66,10 +62,6 @@ impl PendingDeletions {
         // The deletions are stored either way, and members get them at the next sync.
         let _ = tokio::time::timeout(CONFIRMATION_MAX, confirmed).await;
         Ok(())
-    }
-
-    fn lock(&self) -> MutexGuard<'_, Vec<(TopicRef, EventId)>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

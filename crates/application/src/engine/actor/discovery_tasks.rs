@@ -4,17 +4,11 @@
 //! discovery's next input. When a private topic gets new keys, discovery starts afresh, and nothing may go on under the
 //! old keys. Whom to look for is decided in `kukuri_protocol::discovery`, never here.
 
-use std::{
-    sync::{Arc, MutexGuard, PoisonError},
-    time::Duration,
-};
+use std::{sync::Arc, time::Duration};
 
 use futures_util::FutureExt as _;
 use kukuri_domain::{PeerId, TopicKeys, peer::SourceKind};
-use kukuri_protocol::{
-    discovery::{self, Discovery, SourceFailure},
-    schedule::Schedule,
-};
+use kukuri_protocol::discovery::{self, Discovery, SourceFailure};
 use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 use tracing::{Instrument as _, error_span};
@@ -22,6 +16,7 @@ use tracing::{Instrument as _, error_span};
 use super::Actor;
 use crate::{
     engine::{
+        lock,
         tasks::{Done, failure, search, with_addresses},
         timers::Timer,
     },
@@ -151,7 +146,7 @@ impl Actor {
             } => {
                 let now_ms = self.ports.clock.now().mono_ms;
                 let topic = self.keys.id;
-                let after_ms = self.lock_schedule().turn(topic, turn, after_ms, now_ms);
+                let after_ms = lock(&self.schedule).turn(topic, turn, after_ms, now_ms);
                 self.timers.start(Timer::Discovery(timer), after_ms);
             }
             Effect::Emit(discovery::Event::State { .. }) => self.show_state(),
@@ -226,9 +221,5 @@ impl Actor {
                 None => Done::Nothing,
             }
         });
-    }
-
-    pub(super) fn lock_schedule(&self) -> MutexGuard<'_, Schedule> {
-        self.schedule.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

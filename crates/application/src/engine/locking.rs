@@ -1,0 +1,7 @@
+//! Locks a mutex even if a thread has panicked while holding it, so that one failed task does not stop the others.
+
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
