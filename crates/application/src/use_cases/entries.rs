@@ -5,7 +5,7 @@
 //! decides which write wins, and this module must never decide that itself.
 
 use data_encoding::BASE64;
-use kukuri_domain::{Attachment, EntryKey, EntryValue, TopicRef, timer::TIMER_KEY};
+use kukuri_domain::{Attachment, EntryKey, EntryValue, TopicId, TopicRef, timer::TIMER_KEY};
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -16,7 +16,7 @@ use crate::{
     },
     ports::{EntryPage, StoredEntry},
     use_cases::{
-        context::{Local, Running, Stored},
+        context::{Local, Running},
         preferences,
     },
     views::EntryView,
@@ -246,7 +246,11 @@ impl Local {
         topic: &TopicRef,
         key: EntryKey,
     ) -> Result<Option<EntryView>, Failure> {
-        let mut entry = self.stored().get_entry(topic, key).await?;
+        let stored = self.stored();
+        let topic = stored.find_readable(topic).await?.id;
+        let found = stored.store.entries_of(topic, vec![key]).await?;
+        let current = found.into_iter().next();
+        let mut entry = current.and_then(|write| EntryView::counting(write, stored.now()));
         self.complete_entries(topic, entry.as_mut_slice()).await?;
         Ok(entry)
     }
@@ -256,95 +260,47 @@ impl Local {
         query: &EntryQuery,
         listed: Listed,
     ) -> Result<Entries, Failure> {
-        let mut page = self.stored().list_entries(query, listed).await?;
-        self.complete_entries(&query.topic, &mut page.entries)
-            .await?;
-        Ok(page)
-    }
-
-    pub(crate) async fn list_entry_history(
-        &self,
-        topic: &TopicRef,
-        key: EntryKey,
-        limit: u32,
-    ) -> Result<Vec<EntryView>, Failure> {
-        let mut writes = self.stored().list_entry_history(topic, key, limit).await?;
-        self.complete_entries(topic, &mut writes).await?;
-        Ok(writes)
-    }
-
-    /// Adds to each entry that holds a file how much of that file is on this device.
-    async fn complete_entries(
-        &self,
-        topic: &TopicRef,
-        entries: &mut [EntryView],
-    ) -> Result<(), Failure> {
-        if entries.iter().all(|entry| entry.file.is_none()) {
-            return Ok(());
-        }
-        let topic = self.stored().find_readable(topic).await?.id;
-        self.stored()
-            .add_entry_files(self.running(), topic, entries)
-            .await
-    }
-}
-
-impl Stored {
-    pub(crate) async fn get_entry(
-        &self,
-        topic: &TopicRef,
-        key: EntryKey,
-    ) -> Result<Option<EntryView>, Failure> {
-        let topic = self.find_readable(topic).await?.id;
-        let found = self.store.entries_of(topic, vec![key]).await?;
-        let current = found.into_iter().next();
-        Ok(current.and_then(|stored| EntryView::counting(stored, self.now())))
-    }
-
-    pub(crate) async fn list_entries(
-        &self,
-        query: &EntryQuery,
-        listed: Listed,
-    ) -> Result<Entries, Failure> {
-        let topic = self.find_readable(&query.topic).await?.id;
+        let stored = self.stored();
+        let topic = stored.find_readable(&query.topic).await?.id;
         let limit = query.limit.clamp(1, PAGE_ENTRIES_MAX);
-        let mut stored = Vec::new();
+        let mut writes = Vec::new();
         let mut after = query.after.clone();
-        let now = self.now();
+        let now = stored.now();
         // Read until the page is full, leaving out the entries in which kukuri keeps its own data.
         let is_own = |key: &EntryKey| describes_topic(key) || pinned_by(key).is_some();
-        while stored.len() < limit as usize {
+        while writes.len() < limit as usize {
             let page = EntryPage {
                 prefix: query.prefix.clone(),
                 after,
                 limit: limit + OWN_ENTRIES_AT_ONCE,
             };
             let mut read = match listed {
-                Listed::Values => self.store.entries(topic, page).await?,
-                Listed::Winners => self.store.winning_writes(topic, page).await?,
+                Listed::Values => stored.store.entries(topic, page).await?,
+                Listed::Winners => stored.store.winning_writes(topic, page).await?,
             };
             // `after` becomes `None` if the store returned fewer entries than were asked for, and so has no more.
             let last = read.get((limit + OWN_ENTRIES_AT_ONCE - 1) as usize);
             after = last.and_then(|one| Some(one.event.entry()?.key.clone()));
             read.retain(|one| one.event.entry().is_none_or(|entry| !is_own(&entry.key)));
-            stored.append(&mut read);
+            writes.append(&mut read);
             if after.is_none() {
                 break;
             }
         }
-        stored.truncate(limit as usize);
-        let is_full = stored.len() == limit as usize;
+        writes.truncate(limit as usize);
+        let is_full = writes.len() == limit as usize;
         // Cut the page at its size limit. The first entry always stays, so that the caller makes progress.
         let mut bytes = 0;
-        let all = stored.len();
-        let entries = stored.into_iter().take_while(|stored| {
+        let all = writes.len();
+        let entries = writes.into_iter().take_while(|write| {
             let is_first = bytes == 0;
-            bytes += stored.event.encoded_len();
+            bytes += write.event.encoded_len();
             is_first || bytes <= PAGE_BYTES_MAX
         });
         // Keep entries that expired after the page was read: the view marks them as expired.
-        let entries = entries.filter_map(|stored| EntryView::counting(stored, now));
-        let entries: Vec<EntryView> = entries.collect();
+        let entries = entries.filter_map(|write| EntryView::counting(write, now));
+        let mut entries: Vec<EntryView> = entries.collect();
+        self.complete_entries(topic, &mut entries).await?;
         let has_more = is_full || entries.len() < all;
         let last = entries.last().map(|entry| entry.key.clone());
         Ok(Entries {
@@ -359,16 +315,31 @@ impl Stored {
         key: EntryKey,
         limit: u32,
     ) -> Result<Vec<EntryView>, Failure> {
-        let topic = self.find_readable(topic).await?.id;
+        let stored = self.stored();
+        let topic = stored.find_readable(topic).await?.id;
         let limit = limit.clamp(1, PAGE_ENTRIES_MAX);
-        let writes = self.store.entry_writes(topic, key, limit).await?;
+        let writes = stored.store.entry_writes(topic, key, limit).await?;
         // The store returns the current write first. All that follow have been replaced.
         let mut writes = writes.into_iter();
         let current = writes.next();
-        let current = current.and_then(|stored| EntryView::counting(stored, self.now()));
-        Ok(current
-            .into_iter()
-            .chain(writes.filter_map(EntryView::lost))
-            .collect())
+        let current = current.and_then(|write| EntryView::counting(write, stored.now()));
+        let mut history = Vec::from_iter(current);
+        history.extend(writes.filter_map(EntryView::lost));
+        self.complete_entries(topic, &mut history).await?;
+        Ok(history)
+    }
+
+    /// Adds to each entry that holds a file how much of that file is on this device.
+    async fn complete_entries(
+        &self,
+        topic: TopicId,
+        entries: &mut [EntryView],
+    ) -> Result<(), Failure> {
+        if entries.iter().all(|entry| entry.file.is_none()) {
+            return Ok(());
+        }
+        self.stored()
+            .add_entry_files(self.running(), topic, entries)
+            .await
     }
 }

@@ -17,7 +17,7 @@ use crate::{
     Failure,
     ports::{JoinedTopic, SearchHit},
     use_cases::{
-        context::{Local, PAGE_POSTS_MAX, Stored},
+        context::{Local, PAGE_POSTS_MAX},
         scope::{Scope, Source},
     },
     views::FoundView,
@@ -56,31 +56,18 @@ impl Local {
             None => (stored.list_joined().await?, scope),
         };
         let sources = stored.load_sources(&topics, scope).await?;
-        let mut found = stored.search_posts(&topics, &sources, words, query).await?;
-        let posts = Vec::from_iter(found.iter_mut().map(|one| (one.topic_id, &mut one.post)));
-        self.complete_posts_by_topic(&sources, posts).await?;
-        Ok(found)
-    }
-}
-
-impl Stored {
-    /// Searches these topics. `sources` has the source of each, by the topic's id.
-    pub(crate) async fn search_posts(
-        &self,
-        topics: &[JoinedTopic],
-        sources: &BTreeMap<TopicId, Source>,
-        words: SearchQuery,
-        query: &FindQuery,
-    ) -> Result<Vec<FoundView>, Failure> {
         let before = query.before.map(EventOrder::before);
         let mut ids = Vec::from_iter(sources.values().flat_map(Source::all_shown));
         ids.sort();
         ids.dedup();
         let limit = query.limit.min(PAGE_POSTS_MAX);
-        let reader = self.profile.author;
-        let found = self.store.search(ids, words, limit, before, reader).await?;
+        let reader = stored.profile.author;
+        let hits = stored
+            .store
+            .search(ids, words, limit, before, reader)
+            .await?;
         let view = |found: SearchHit| {
-            let topic = showing(topics, sources, found.topic, found.stored.event.id())?;
+            let topic = showing(&topics, &sources, found.topic, found.stored.event.id())?;
             Some(FoundView {
                 topic: topic.name.clone(),
                 topic_id: topic.id,
@@ -88,7 +75,10 @@ impl Stored {
                 matches: found.matches,
             })
         };
-        Ok(found.into_iter().filter_map(view).collect())
+        let mut found = Vec::from_iter(hits.into_iter().filter_map(view));
+        let posts = Vec::from_iter(found.iter_mut().map(|one| (one.topic_id, &mut one.post)));
+        self.complete_posts_by_topic(&sources, posts).await?;
+        Ok(found)
     }
 }
 
