@@ -122,6 +122,18 @@ pub struct EntryQuery {
     pub limit: u32,
 }
 
+impl EntryQuery {
+    /// Asks for the first `limit` entries whose keys begin with `prefix`.
+    pub fn first_page(topic: impl Into<TopicRef>, prefix: &str, limit: u32) -> Self {
+        Self {
+            topic: topic.into(),
+            prefix: prefix.to_owned(),
+            after: None,
+            limit,
+        }
+    }
+}
+
 /// A page of a topic's entries, in the order of their keys.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]

@@ -321,16 +321,8 @@ impl<'a> KvTopic<'a> {
             .answer(&answer, |_| render::entry_written(entry, delivery))
     }
 
-    /// The entries whose keys begin so, page by page.
-    async fn each_page<F>(&self, prefix: &str, take: F) -> Result<(), Failure>
-    where
-        F: AsyncFnMut(Vec<EntryView>) -> Result<(), Failure>,
-    {
-        self.each_page_after(prefix, None, take).await
-    }
-
-    /// The same behind a key.
-    async fn each_page_after<F>(
+    /// Passes the entries whose keys begin with `prefix` and come after `after` to `take`, page by page.
+    async fn each_page<F>(
         &self,
         prefix: &str,
         mut after: Option<EntryKey>,

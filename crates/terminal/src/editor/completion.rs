@@ -136,12 +136,7 @@ impl LineCompleter {
                 let Some(topic) = self.topic.get() else {
                     return Vec::new();
                 };
-                let query = EntryQuery {
-                    topic: (&topic).into(),
-                    prefix: wanted.begin.clone(),
-                    after: None,
-                    limit: KEYS_MAX,
-                };
+                let query = EntryQuery::first_page(&topic, &wanted.begin, KEYS_MAX);
                 // As above: the command says why.
                 let page = self.wait(async {
                     let page = self.client.entries(&query).await;

@@ -24,12 +24,7 @@ impl Client {
         topic: impl Into<TopicRef>,
         prefix: &EntryKey,
     ) -> Result<(u64, Option<EntryView>), Failure> {
-        let mut query = EntryQuery {
-            topic: topic.into(),
-            prefix: prefix.as_str().to_owned(),
-            after: None,
-            limit: WRITES_MAX as u32,
-        };
+        let mut query = EntryQuery::first_page(topic, prefix.as_str(), WRITES_MAX as u32);
         let mut count = 0;
         let mut last = None;
         loop {

@@ -66,10 +66,7 @@ impl Client {
             trusted: trusted.to_vec(),
         };
         // An older node does not say which writes are copies. It refuses this request, so it is never believed.
-        let probe = EntryQuery {
-            limit: 1,
-            ..trust.first_page("")
-        };
+        let probe = EntryQuery::first_page(&trust.topic, "", 1);
         trust.client.winning_writes(probe).await?;
         trust.load_writers().await?;
         Ok(trust)
@@ -221,7 +218,7 @@ impl Trust {
         prefix: &str,
         mut visit: impl FnMut(EntryView),
     ) -> Result<(), Failure> {
-        let mut query = self.first_page(prefix);
+        let mut query = EntryQuery::first_page(&self.topic, prefix, PAGE_ENTRIES_MAX);
         loop {
             let page = self.client.winning_writes(&query).await?;
             page.entries.into_iter().for_each(&mut visit);
@@ -229,15 +226,6 @@ impl Trust {
             if query.after.is_none() {
                 return Ok(());
             }
-        }
-    }
-
-    fn first_page(&self, prefix: &str) -> EntryQuery {
-        EntryQuery {
-            topic: self.topic.clone(),
-            prefix: prefix.to_owned(),
-            after: None,
-            limit: PAGE_ENTRIES_MAX,
         }
     }
 }

@@ -36,12 +36,7 @@ pub(super) async fn write(
 ) -> Result<(), Failure> {
     let stored = local.stored();
     let library = stored.library()?;
-    let mut query = EntryQuery {
-        topic: by_id(source.topic),
-        prefix: String::new(),
-        after: None,
-        limit: BATCH_ENTRIES,
-    };
+    let mut query = EntryQuery::first_page(by_id(source.topic), "", BATCH_ENTRIES);
     loop {
         let page = local.list_entries(&query, Listed::Values).await?;
         let mut lines = Vec::new();

@@ -63,12 +63,7 @@ impl KvTopic<'_> {
         if self.console.is_json || written.outcome != Outcome::Won {
             return Ok(());
         }
-        let query = EntryQuery {
-            topic: (&self.topic).into(),
-            prefix: written.key.look_prefix().to_owned(),
-            after: None,
-            limit: LOOKED_AT_MAX,
-        };
+        let query = EntryQuery::first_page(&self.topic, written.key.look_prefix(), LOOKED_AT_MAX);
         let mut looks = Looks::default();
         looks.add(&written.key);
         let look = written.key.look();

@@ -49,7 +49,7 @@ pub(super) async fn export(
         match kv.trust(trusted).await? {
             // Nothing may be printed until every key has passed.
             Some(trust) => print(trust.entries(prefix).await?)?,
-            None => kv.each_page(prefix, async |page| print(page)).await?,
+            None => kv.each_page(prefix, None, async |page| print(page)).await?,
         }
         let Some(folder) = folder else {
             warn_of_left_out(files.len(), console.is_json);

@@ -211,7 +211,7 @@ impl KvTopic<'_> {
     /// Every entry behind the key that the query names.
     async fn all(&self, query: &EntryQuery) -> Result<Entries, Failure> {
         let mut entries = Vec::new();
-        self.each_page_after(&query.prefix, query.after.clone(), async |page| {
+        self.each_page(&query.prefix, query.after.clone(), async |page| {
             entries.extend(page);
             Ok(())
         })
