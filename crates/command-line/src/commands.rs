@@ -135,7 +135,7 @@ fn run_with_node<'a>(args: &'a ProfileArgs, work: Box<dyn Work + 'a>) -> Pending
 }
 
 /// Joins the profile's topics, if the node was started for this command. Any other node has joined them already.
-async fn join_topics(access: &Access) -> Result<(), Failure> {
+pub(crate) async fn join_topics(access: &Access) -> Result<(), Failure> {
     if let Some(node) = access.own_node() {
         node.join_noted_topics().await?;
     }

@@ -28,7 +28,7 @@ use crate::{
     args::{ProfileArgs, PutArgs, ShellCommand},
     commands::{
         entries::{KvTopic, Write, deletion_of, is_conditional, key_of, no_value, write_of},
-        reading,
+        join_topics, reading,
         sending::{self, Sending, Sent},
         state, sync, topics, with_guard,
     },
@@ -96,9 +96,7 @@ impl<'a> Shell<'a> {
         topic: Option<&TopicRef>,
         wait: Duration,
     ) -> Result<Self, Failure> {
-        if let Some(node) = access.own_node() {
-            node.join_noted_topics().await?;
-        }
+        join_topics(access).await?;
         let client = access.client();
         let topic = match topic {
             Some(topic) => Some(client.topic(topic).await?),

@@ -126,10 +126,7 @@ impl TopicHandle {
         let horizon = *ports.store.horizon(id).await?.borrow();
         let mut ours = ports.store.sync_summary(id, cut, horizon).await?;
         let request = SyncRequest::Summary(ours);
-        let exchange = ports
-            .network
-            .request_sync(self.keys.swarm, peer, request, now);
-        let Ok(Ok(SyncAnswer::Summary(theirs))) = timeout(ANSWER_TIMEOUT, exchange).await else {
+        let Some(SyncAnswer::Summary(theirs)) = self.ask_member(peer, request).await else {
             return Ok(Comparison::Unanswered);
         };
         if theirs.since > ours.since {
@@ -164,21 +161,13 @@ impl TopicHandle {
     /// Whether the two sets are equal apart from key-value entries and profiles. One round of reconciliation is enough,
     /// because only sets that differ need a second.
     async fn has_same_posts(&self, peer: PeerId, since: UnixMs) -> Result<bool, StoreError> {
-        let ports = &self.ports;
+        let store = &self.ports.store;
         let message = SKIP_CURRENT.to_vec();
         let request = SyncRequest::Reconcile { since, message };
-        let call =
-            ports
-                .network
-                .request_sync(self.keys.swarm, peer, request, ports.clock.now().unix);
-        let Ok(Ok(SyncAnswer::Reconciled(answer))) = timeout(ANSWER_TIMEOUT, call).await else {
+        let Some(SyncAnswer::Reconciled(answer)) = self.ask_member(peer, request).await else {
             return Ok(false);
         };
-        match ports
-            .store
-            .reconcile(self.keys.id, since, Some(answer))
-            .await
-        {
+        match store.reconcile(self.keys.id, since, Some(answer)).await {
             Ok(step) => Ok(step.next.is_none() && step.have.is_empty() && step.need.is_empty()),
             Err(ReconcileError::Malformed(_)) => Ok(false),
             Err(ReconcileError::Store(error)) => Err(error),
@@ -191,17 +180,20 @@ impl TopicHandle {
         peer: PeerId,
         mut ids: Vec<EventId>,
     ) -> Result<(), StoreError> {
-        let ports = &self.ports;
         let request = SyncRequest::Get(ids.clone());
-        let call =
-            ports
-                .network
-                .request_sync(self.keys.swarm, peer, request, ports.clock.now().unix);
-        let Ok(Ok(SyncAnswer::Events { events, .. })) = timeout(ANSWER_TIMEOUT, call).await else {
+        let Some(SyncAnswer::Events { events, .. }) = self.ask_member(peer, request).await else {
             return Ok(());
         };
         ids.retain(|id| events.iter().any(|event| event.id() == *id));
         self.take_receipts(peer, ids).await
+    }
+
+    /// Sends a request to a member. Returns `None` if the exchange fails or takes too long.
+    async fn ask_member(&self, peer: PeerId, request: SyncRequest) -> Option<SyncAnswer> {
+        let now = self.ports.clock.now().unix;
+        let network = &self.ports.network;
+        let call = network.request_sync(self.keys.swarm, peer, request, now);
+        timeout(ANSWER_TIMEOUT, call).await.ok()?.ok()
     }
 
     /// Makes the session exchange with a member whatever one of them lacks.

@@ -31,7 +31,10 @@ use kukuri_wiring::Access;
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 
-use super::waiting::{announced, stored_here};
+use super::{
+    join_topics,
+    waiting::{announced, stored_here},
+};
 use crate::args::FILE_WAIT_SECS;
 
 /// How long a command waits by default for a member to receive an event.
@@ -104,9 +107,7 @@ impl<'a> Sending<'a> {
         topic: &TopicRef,
         wait: Duration,
     ) -> Result<Self, Failure> {
-        if let Some(node) = access.own_node() {
-            node.join_noted_topics().await?;
-        }
+        join_topics(access).await?;
         let client = access.client();
         let receipts = client.watch_receipts(topic).await?;
         let view = client.topic(topic).await?;

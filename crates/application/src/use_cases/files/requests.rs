@@ -29,6 +29,7 @@ use crate::{
     },
     use_cases::{
         context::{Local, PAGE_POSTS_MAX, Running, Stored},
+        lookup::rosters::group_of,
         scope::{Scope, Source},
     },
     views::{
@@ -417,9 +418,7 @@ impl Running {
             return self.files()?.set_own_photo(picture).await;
         };
         let topic = self.resolve_writable(topic).await?;
-        if topic.group().is_none() {
-            return Err(Failure::not_private(&topic.name()));
-        }
+        group_of(&topic)?;
         // A direct message has no photo of its own.
         if self.build_topic_view(&topic).await?.talk.is_some() {
             return Err(AttachmentProblem::PhotoOfTalk.into());

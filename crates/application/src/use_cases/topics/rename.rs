@@ -10,6 +10,7 @@ use crate::{
     engine::topic_names::{self, NameTaken, check_name},
     use_cases::{
         context::Running,
+        lookup::rosters::group_of,
         preferences::{Named, Nickname},
     },
     views::TopicView,
@@ -25,9 +26,7 @@ impl Running {
         let topic = self.resolve_handle(topic).await?;
         // The topic that the user's devices share cannot be renamed, because they find it by its name.
         check_name(&topic.name())?;
-        if topic.group().is_none() {
-            return Err(Failure::not_private(&topic.name()));
-        }
+        group_of(&topic)?;
         // Only a direct message (`talk`) may have a name that begins with `@`.
         if self.build_topic_view(&topic).await?.talk.is_none() {
             topic_names::check_group_name(&name)?;
