@@ -38,13 +38,7 @@ impl Chat {
             if message.id.is_some_and(|id| self.shown.holds(id)) {
                 continue;
             }
-            if let Some(day) = self
-                .render
-                .day(message.at, self.last_at, self.client.now(), columns)
-            {
-                self.output.print(&day);
-            }
-            self.last_at = Some(message.at);
+            self.begin_day(message.at);
             self.output
                 .print(&self.render.first_message(&message, columns));
         }

@@ -8,7 +8,7 @@ use kukuri_application::{
     ports::PostState,
     views::{DeliveryView, PostView, TopicView},
 };
-use kukuri_domain::{EventId, SignedEvent};
+use kukuri_domain::{EventId, SignedEvent, UnixMs};
 use kukuri_node::{Failure, client::ReadQuery};
 use tokio::time::Instant;
 
@@ -212,20 +212,21 @@ impl Chat {
         }
         self.timer.add_post(post);
         let event = &post.event;
-        let at = event.order().at();
-        let columns = self.output.columns();
-        if let Some(day) = self
-            .render
-            .day(at, self.last_at, self.client.now(), columns)
-        {
-            self.output.print(&day);
-        }
-        self.last_at = Some(at);
+        self.begin_day(event.order().at());
         self.newest = self.newest.max(Some(event.order()));
         self.oldest = self.oldest.map_or(Some(event.order()), |oldest| {
             Some(oldest.min(event.order()))
         });
         true
+    }
+
+    /// Prints the day of a message that is about to be shown, unless the one before it has the same day.
+    pub(super) fn begin_day(&mut self, at: UnixMs) {
+        let before = self.last_at.replace(at);
+        let columns = self.output.columns();
+        if let Some(day) = self.render.day(at, before, self.client.now(), columns) {
+            self.output.print(&day);
+        }
     }
 
     pub(super) fn show_later_state(&self, event: &SignedEvent, people: DeliveryView) {

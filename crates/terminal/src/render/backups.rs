@@ -303,6 +303,14 @@ pub fn still_reading(devices: &[EarlierDeviceView]) -> String {
     )
 }
 
+pub(super) fn belongs_to(topics: &[TopicName]) -> String {
+    say!(
+        "this device belongs to {topics}",
+        "このデバイスは次のトピックに入っています: {topics}",
+        topics = named(topics)
+    )
+}
+
 pub(super) fn named(topics: &[TopicName]) -> String {
     let topics: Vec<String> = topics.iter().map(text::with_sign).collect();
     topics.join(", ")
@@ -337,12 +345,7 @@ impl<Tz: TimeZone> Render<Tz> {
             ));
         }
         if !restored.topics.is_empty() {
-            let topics = named(&restored.topics);
-            lines.push(say!(
-                "this device belongs to {topics}",
-                "このデバイスは次のトピックに入っています: {topics}",
-                topics = topics
-            ));
+            lines.push(belongs_to(&restored.topics));
         }
         if !restored.closed.is_empty() {
             lines.push(say!(

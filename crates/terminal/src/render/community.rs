@@ -11,7 +11,7 @@ use kukuri_domain::{
 
 use super::{
     PERSON_COLUMNS, counted,
-    figures::{duration, table},
+    figures::{ago, table},
     grouped,
 };
 use crate::{language::say, profile_flags::ProfileFlags, quoting::argument, text};
@@ -267,11 +267,6 @@ pub fn hidden(all: &[HiddenView], now: UnixMs) -> String {
         [what, name(&one.by), ago(one.at, now)]
     }));
     table(&rows)
-}
-
-fn ago(at: UnixMs, now: UnixMs) -> String {
-    let time = duration(now.0.saturating_sub(at.0));
-    say!("{time} ago", "{time}前", time = time)
 }
 
 /// What following a founder means. `before` is the founder who is followed now.

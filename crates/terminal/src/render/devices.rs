@@ -605,7 +605,11 @@ pub(super) fn person_name(person: &AuthorView) -> String {
 
 /// "ken, jun and baba"
 pub(super) fn people(all: &[AuthorView]) -> String {
-    let names = Vec::from_iter(all.iter().map(person_name));
+    join_with_and(&Vec::from_iter(all.iter().map(person_name)))
+}
+
+/// Joins names with commas, and the last one with "and".
+pub(super) fn join_with_and(names: &[String]) -> String {
     match names.split_last() {
         Some((last, others)) if !others.is_empty() => say!(
             "{others} and {last}",

@@ -1,5 +1,7 @@
 //! Numbers, sizes, times and tables as people read them.
 
+use kukuri_domain::UnixMs;
+
 use crate::{language::say, screen, text};
 
 /// Rows under their heading, each column as wide as its widest cell. A terminal that is too narrow
@@ -81,6 +83,12 @@ pub(crate) fn milliseconds(ms: u64) -> String {
     } else {
         say!("{n} ms", "{n} ミリ秒", n = ms)
     }
+}
+
+/// "4 min ago"
+pub(super) fn ago(at: UnixMs, now: UnixMs) -> String {
+    let time = duration(now.0.saturating_sub(at.0));
+    say!("{time} ago", "{time}前", time = time)
 }
 
 /// "12 s", "4 min", "3 h", "2 days".

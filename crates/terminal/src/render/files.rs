@@ -13,7 +13,7 @@ use kukuri_node::size::size_text;
 
 use super::{
     PERSON_COLUMNS, Render,
-    figures::{bar, duration, table},
+    figures::{ago, bar, duration, table},
 };
 use crate::{
     language::{chosen, say},
@@ -28,12 +28,7 @@ const NAME_COLUMNS: usize = 20;
 pub fn file_line(file: &FileView) -> String {
     let mut facts = facts(file);
     facts.extend(state(file));
-    facts.extend(file.small_copy.map(|_| {
-        say!(
-            "small copy here: file get --small-copy",
-            "縮小版あり: file get --small-copy"
-        )
-    }));
+    facts.extend(small_copy(file));
     let words = match (&file.alt, file.kind) {
         (Some(alt), MediaKind::Picture) => alt.clone(),
         (Some(alt), _) => format!("{}: {alt}", file.name),
@@ -63,12 +58,7 @@ pub(super) fn file_lines(post: &PostView) -> impl Iterator<Item = String> {
 pub(super) fn as_value(file: &FileView) -> String {
     let mut facts = vec![say!("file", "ファイル"), size_text(file.size)];
     facts.extend(state(file));
-    facts.extend(file.small_copy.map(|_| {
-        say!(
-            "small copy here: file get --small-copy",
-            "縮小版あり: file get --small-copy"
-        )
-    }));
+    facts.extend(small_copy(file));
     format!("({})", facts.join(", "))
 }
 
@@ -117,6 +107,15 @@ fn state(file: &FileView) -> Option<String> {
         FileState::Forgotten => say!("forgotten", "破棄済み"),
         FileState::Absent if now.is_wanted || now.is_kept => say!("to be fetched", "取得待ち"),
         FileState::Absent => return None,
+    })
+}
+
+fn small_copy(file: &FileView) -> Option<String> {
+    file.small_copy.map(|_| {
+        say!(
+            "small copy here: file get --small-copy",
+            "縮小版あり: file get --small-copy"
+        )
     })
 }
 
@@ -249,11 +248,7 @@ pub fn forgotten_files(files: &[ForgottenView], now: UnixMs) -> String {
             file.id.hash().short(),
             text::one_line(&file.name),
             size_text(file.id.size()),
-            say!(
-                "{time} ago",
-                "{time}前",
-                time = duration(now.0.saturating_sub(file.at.0))
-            ),
+            ago(file.at, now),
         ]
     }));
     table(&rows)

@@ -25,7 +25,7 @@ use kukuri_node::{
 
 use super::{
     counted,
-    devices::{people, person_name},
+    devices::{join_with_and, people, person_name},
     figures::duration,
 };
 use crate::{
@@ -641,14 +641,6 @@ fn is_failing(relay: &MailboxRelay) -> bool {
 
 /// "one.example, two.example and three.example"
 fn hosts(relays: &[RelayUrl]) -> String {
-    let hosts = Vec::from_iter(relays.iter().map(RelayUrl::host));
-    match hosts.split_last() {
-        Some((last, others)) if !others.is_empty() => say!(
-            "{others} and {last}",
-            "{others} と {last}",
-            others = others.join(", "),
-            last = last
-        ),
-        _ => hosts.concat(),
-    }
+    let hosts = relays.iter().map(|relay| relay.host().to_owned());
+    join_with_and(&Vec::from_iter(hosts))
 }

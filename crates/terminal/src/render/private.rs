@@ -490,11 +490,7 @@ impl<Tz: TimeZone> Render<Tz> {
     }
 
     fn who(&self, author: &AuthorView) -> String {
-        if author.pubkey == self.own {
-            say!("you", "自分")
-        } else {
-            self.name_within(author, super::PERSON_COLUMNS)
-        }
+        self.name_within(author, super::PERSON_COLUMNS)
     }
 }
 

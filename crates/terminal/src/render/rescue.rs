@@ -2,7 +2,7 @@
 
 use kukuri_application::{rescue::RescuedView, views::KeyKind};
 
-use super::backups::named;
+use super::backups::{belongs_to, named};
 use crate::{language::say, quoting::argument, text};
 
 /// `kukuri rescue`
@@ -14,12 +14,7 @@ pub fn rescued(rescued: &RescuedView) -> String {
         files = rescued.files
     )];
     if !rescued.topics.is_empty() {
-        let topics = named(&rescued.topics);
-        lines.push(say!(
-            "this device belongs to {topics}",
-            "このデバイスは次のトピックに入っています: {topics}",
-            topics = topics
-        ));
+        lines.push(belongs_to(&rescued.topics));
     }
     if !rescued.owner_keys.is_empty() {
         let topics = named(&rescued.owner_keys);

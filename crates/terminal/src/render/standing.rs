@@ -26,7 +26,7 @@ use kukuri_node::{
 
 use super::{
     clock, counted,
-    figures::{duration, table},
+    figures::{ago, duration, table},
     grouped,
     members::named,
     talks::{after_talk, name_of_talk, new_lines, talk_state},
@@ -408,11 +408,7 @@ pub fn topic(topic: &TopicView, now: UnixMs) -> String {
 
 fn last_post(topic: &TopicView, now: UnixMs) -> String {
     match topic.last_post_at {
-        Some(at) => say!(
-            "{time} ago",
-            "{time}前",
-            time = duration(now.0.saturating_sub(at.0))
-        ),
+        Some(at) => ago(at, now),
         None => say!("never", "なし"),
     }
 }
@@ -671,12 +667,12 @@ fn name_of(
 
 /// With whom the topic is known to be complete.
 fn in_step(topic: &TopicView, device: &InStepView, peers: &[PeerView], now: UnixMs) -> String {
-    let ago = |at: UnixMs| duration(now.0.saturating_sub(at.0));
+    let age = |at: UnixMs| duration(now.0.saturating_sub(at.0));
     say!(
         "in sync with {peer} for {time}, seen {ago} ago",
         "{peer} と {time}前から同じ内容（{ago}前に確認）",
         peer = name_of(topic, device.peer, device.author.as_ref(), peers),
-        time = ago(device.since),
-        ago = ago(device.last)
+        time = age(device.since),
+        ago = age(device.last)
     )
 }
