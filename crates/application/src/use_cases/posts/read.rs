@@ -5,8 +5,8 @@
 //! loads the `Source`, which lists the stored topics to read. The `Scope` says whether a community shows everybody's
 //! posts, or only those of approved people.
 //!
-//! The methods of `Stored` read from those topics and merge the results. The methods of `Local` call them, and then
-//! complete each post with its author's role, its delivery and the like.
+//! A request reads from those topics and merges the results. Then it completes each post with its author's role, its
+//! delivery and the like.
 
 use kukuri_domain::{AuthorId, EventId, EventOrder, EventRef, TopicId, TopicRef, UnixMs};
 use serde::{Deserialize, Serialize};
@@ -131,8 +131,22 @@ impl Local {
         limit: u32,
         scope: Scope,
     ) -> Result<Vec<PostView>, Failure> {
-        let (_, source) = self.stored().resolve_source(topic, scope).await?;
-        let posts = self.stored().read_posts_from(&source, id, limit).await?;
+        let stored = self.stored();
+        let (_, source) = stored.resolve_source(topic, scope).await?;
+        let from = stored.find_order(&source, id).await?;
+        let limit = limit.min(PAGE_POSTS_MAX);
+        let reader = stored.profile.author;
+        let mut posts = Vec::new();
+        for topic in source.all_shown() {
+            let more = stored.store.posts_from(topic, from, limit, reader).await?;
+            posts.extend(source.views_of(topic, more));
+        }
+        let mut own = stored
+            .list_own_outside(&source, Page::newest(PAGE_POSTS_MAX))
+            .await?;
+        own.retain(|post| post.event.order() >= from);
+        let oldest_first = merged(posts, own).into_iter().rev();
+        let posts = oldest_first.take(limit as usize).collect();
         self.complete_posts(&source, posts).await
     }
 
@@ -142,8 +156,24 @@ impl Local {
         root: EventId,
         scope: Scope,
     ) -> Result<Vec<PostView>, Failure> {
-        let (_, source) = self.stored().resolve_source(topic, scope).await?;
-        let posts = self.stored().read_thread(&source, root).await?;
+        let stored = self.stored();
+        let (_, source) = stored.resolve_source(topic, scope).await?;
+        let limit = PAGE_POSTS_MAX;
+        let reader = stored.profile.author;
+        let mut posts = Vec::new();
+        // A thread never spans topics, so at most one of these has it.
+        for topic in source.all_shown() {
+            let more = stored.store.thread(topic, root, limit, reader).await?;
+            posts.extend(source.views_of(topic, more));
+        }
+        let mut own = stored
+            .list_own_outside(&source, Page::newest(limit))
+            .await?;
+        own.retain(|post| post.event.id() == root || post.reply.is_some_and(|it| it.root == root));
+        if !own.is_empty() {
+            posts = merged(posts, own);
+            posts.sort_by_key(|post| (post.event.id() != root, post.event.order()));
+        }
         self.complete_posts(&source, posts).await
     }
 
@@ -252,51 +282,6 @@ impl Stored {
             posts = merged(source.views_of(topic, more), posts);
         }
         posts.truncate(page.limit as usize);
-        Ok(posts)
-    }
-
-    pub(crate) async fn read_posts_from(
-        &self,
-        source: &Source,
-        id: EventId,
-        limit: u32,
-    ) -> Result<Vec<PostView>, Failure> {
-        let from = self.find_order(source, id).await?;
-        let limit = limit.min(PAGE_POSTS_MAX);
-        let reader = self.profile.author;
-        let mut posts = Vec::new();
-        for topic in source.all_shown() {
-            let more = self.store.posts_from(topic, from, limit, reader).await?;
-            posts.extend(source.views_of(topic, more));
-        }
-        let mut own = self
-            .list_own_outside(source, Page::newest(PAGE_POSTS_MAX))
-            .await?;
-        own.retain(|post| post.event.order() >= from);
-        let posts = merged(posts, own).into_iter().rev();
-        Ok(posts.take(limit as usize).collect())
-    }
-
-    pub(crate) async fn read_thread(
-        &self,
-        source: &Source,
-        root: EventId,
-    ) -> Result<Vec<PostView>, Failure> {
-        let limit = PAGE_POSTS_MAX;
-        let reader = self.profile.author;
-        let mut posts = Vec::new();
-        // A thread never spans topics, so at most one of these has it.
-        for topic in source.all_shown() {
-            posts.extend(
-                source.views_of(topic, self.store.thread(topic, root, limit, reader).await?),
-            );
-        }
-        let mut own = self.list_own_outside(source, Page::newest(limit)).await?;
-        own.retain(|post| post.event.id() == root || post.reply.is_some_and(|it| it.root == root));
-        if !own.is_empty() {
-            posts = merged(posts, own);
-            posts.sort_by_key(|post| (post.event.id() != root, post.event.order()));
-        }
         Ok(posts)
     }
 
