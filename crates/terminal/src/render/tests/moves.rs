@@ -65,7 +65,7 @@ fn a_move_names_who_lacks_each_message() {
         unconfirmed: vec!["of an older node".to_owned()],
         messages: Vec::new(),
     };
-    assert!(move_offer(&offer).ends_with("\n  of an older node"));
+    assert!(move_offer(&offer).contains("\n  of an older node\n"));
     offer.messages.push(UnconfirmedMessage {
         expires_at: None,
         id: EventId([0xab; 32]),
@@ -73,9 +73,9 @@ fn a_move_names_who_lacks_each_message() {
         lacking: vec![named(3, "ken"), named(4, "baba")],
         is_confirmed_by_any: true,
     });
-    let listed = "first:\n  abababab  dinner at six  (not confirmed by ken and baba)";
+    let listed = "first:\n  abababab  dinner at six  (not confirmed by ken and baba)\n";
     assert!(
-        move_offer(&offer).ends_with(listed),
+        move_offer(&offer).contains(listed),
         "{}",
         move_offer(&offer)
     );
