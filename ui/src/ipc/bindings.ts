@@ -341,22 +341,26 @@ export type ChecklistLine = {
   has_shared_secret?: boolean;
   /** The most urgent step for any removed device. */
   cure: Cure;
-  /** The other members whose devices have confirmed that they know of the removal. */
+  /** The other members who have confirmed that they know of the removal: after a theft, with all their devices. */
   heard: Array<AuthorView>;
-  /** The members who have not confirmed the removal, and may still serve the device. Empty once it is 30 days old. */
+  /**
+   * The members who have not confirmed the removal, and may still serve the device. After a theft, it has everybody
+   * with such a device, also the user. For a wiped device, it is empty once the removal is 30 days old.
+   */
   unheard: Array<AuthorView>;
   /** Whether nobody has answered for 30 days. The line stays open, but no longer causes a warning. */
   is_quiet: boolean;
   /** How this device replaces the stolen key by itself. If it is absent, the user has to follow the cure. */
   replacement?: Replacement;
   /**
-   * The usable invites that the thief may have read, if nothing else is left to do. The cure is then `keep_running`,
+   * The unrevoked invites that the thief may have read, if nothing else is left to do. The cure is then `keep_running`,
    * because older front ends know no cure for this.
    */
   open_invites?: OpenInvites;
   /**
-   * The members who joined by such an invite, and whom this device did not know when the theft was reported. Any of
-   * them may be the thief, so they do not count as having heard.
+   * The other people who came in during the 30 days before the theft was reported, or since. Any of them may be the
+   * thief, so the line is open until they are removed or have the all-clear. If no other step is left, the cure is
+   * `keep_running`.
    */
   newcomers?: Array<AuthorView>;
   /** The same people, each with the person who invited them. Only this device's own lines have it. */
@@ -368,7 +372,10 @@ export type ChecklistLine = {
   all_clear?: string;
   /** Whether the line is open and the topic has a mailbox, where a thief can fetch posts without meeting a member. */
   has_mailbox?: boolean;
-  /** Whether the topic was left in the 30 days before the theft was reported, perhaps by the thief. */
+  /**
+   * Whether the topic was left in the 30 days before the theft was reported, perhaps by the thief. This device
+   * cannot see who is in it, so the line is open until the user ends it.
+   */
   is_left?: boolean;
   /** Whether `topic.end_line` can end the line: it waits only for devices, or its topic was left. */
   can_end?: boolean;
@@ -391,7 +398,7 @@ export type ChecklistView = {
   open_requests: Array<AuthorId>;
   /** The direct messages that were begun anew after a theft, and that the other person has yet to accept. */
   renewed_talks?: Array<RenewedTalkView>;
-  /** The open lines of paired devices, for topics that have no line here. */
+  /** The open lines of paired devices, for topics that only they know. */
   elsewhere: Array<PairedLinesView>;
   /** The devices that another person has removed from one topic, but that still have access to another. */
   still_in: Array<StillInView>;
@@ -866,6 +873,8 @@ export type EntryView = {
   state: PostState;
   /** Whether it is the current value, was replaced, or leaves the key empty. */
   outcome: Outcome;
+  /** Whether its author only copied it when the topic was recreated, and does not vouch for it. Absent if not. */
+  is_copy?: boolean;
 };
 
 /**
@@ -1200,7 +1209,17 @@ export type Finding =
     file_system: string;
   }
   | {
+    "kind": "network_share";
+    /** The type of the file system. */
+    file_system: string;
+  }
+  | {
     "kind": "root_in_profile"
+  }
+  | {
+    "kind": "secret_file_readable";
+    /** Its path. */
+    file: string;
   }
   | {
     "kind": "files_fit";
@@ -2399,6 +2418,8 @@ export type NodeEvent = {
     state: PostState;
     /** Whether it is the current value, was replaced, or leaves the key empty. */
     outcome: Outcome;
+    /** Whether its author only copied it when the topic was recreated, and does not vouch for it. Absent if not. */
+    is_copy?: boolean;
   }
   | {
     "type": "post_state";
@@ -2532,7 +2553,7 @@ export type OfferState =
     "state": "ended"
   };
 
-/** The invites of a topic that were made before a theft, and can still be used. */
+/** The invites of a topic that a thief may have read, and that are not revoked. They may have ended or been used. */
 export type OpenInvites = {
   /** How many. */
   count: number;
@@ -3322,7 +3343,10 @@ export type RemadeView = {
   is_finished: boolean;
   /** Those of the missing whom this device did not know when the theft was reported. The thief may have invited them. */
   newcomers: Array<AuthorView>;
-  /** The people who were members when the theft was reported, and are out of the old topic now. */
+  /**
+   * The people who were members when the theft was reported, and are out of the old topic now. The thief may have
+   * removed them, or the owner did after her backup. The new topic does not wait for them.
+   */
   removed?: Array<AuthorView>;
   /**
    * The members who have joined, each with the safety words to compare before they move. Only `topic.remake` fills
@@ -3829,7 +3853,10 @@ export type TicketPreview = {
   expires_at: string | null;
   /** The five safety words, to compare by voice. The inviter sees the same ones if nobody has replaced the ticket. */
   words: string;
-  /** A topic in which the inviter has said that they recreated it. */
+  /**
+   * A topic in which the inviter has said that they recreated it. The invite is probably to its replacement, so a
+   * front end asks once whether to join and to move, and then calls `topic.agree_to_move`.
+   */
   replaces?: RecreatedTopic;
 };
 
@@ -4578,11 +4605,14 @@ export type Requests = {
   "topic.accept": { args: { ticket: string; local_name: TopicName | null }; result: TopicView };
   /** Names an admin of a private topic. */
   "topic.admin": { args: { topic: TopicRef; person: AuthorId }; result: null };
-  /** Moves from the topic `old` to the accepted `topic` as soon as that offers to replace it, also after a restart. */
+  /**
+   * Moves from the topic `old` to the accepted `topic` as soon as that offers to replace it, also after a restart.
+   * Call it only if the user has compared the invite's safety words by voice, and has said yes to the move.
+   */
   "topic.agree_to_move": { args: { topic: TopicRef; old: TopicRef }; result: null };
   /**
-   * Dismisses the warning with this `code` on all devices. It is about two devices that removed each other, or about
-   * people who joined after a theft and whom the thief may have invited. A later case causes a new warning.
+   * Dismisses the warning with this `code`. If two devices removed each other, that holds on all of the user's
+   * devices. For the people whom a line of the checklist names, it holds on this one. A later case warns again.
    */
   "topic.all_clear": { args: { topic: TopicRef; code: string }; result: null };
   /**
@@ -4602,7 +4632,10 @@ export type Requests = {
    * confirmed them.
    */
   "topic.dismiss_timer_notices": { args: { topic: TopicRef; change: EventId | null; unconfirmed: number }; result: null };
-  /** Ends the topic's line of the checklist, if it waits only for devices or the topic was left. */
+  /**
+   * Ends the topic's line of the checklist, if it waits only for devices or the topic was left. The devices that
+   * have not heard of the theft may still serve the thief.
+   */
   "topic.end_line": { args: { topic: TopicRef }; result: null };
   /**
    * Deletes the posts, the membership log and the keys of a topic of which this device is no longer a member. Nobody
