@@ -89,8 +89,8 @@ problems! {
             "the timer for disappearing messages has changed, so this message was not sent",
             "消えるメッセージのタイマーが変更されたため、このメッセージは送信しませんでした";
         LateClock { topic: TopicName, clocks: String, their_date: String, own_date: String } => Refused,
-            "this device's clock says {own_date}, but it is {their_date} for {clocks}; the message would have disappeared before it arrived in {topic}",
-            "このデバイスの時計は {own_date} ですが、{clocks} の時計は {their_date} です。メッセージは {topic} に届く前に消えてしまいます",
+            "this device's clock says {own_date}, but it is {their_date} for {clocks}; the message would have disappeared before it arrived in #{topic}",
+            "このデバイスの時計は {own_date} ですが、{clocks} の時計は {their_date} です。メッセージは #{topic} に届く前に消えてしまいます",
             remedy = PostRemedy::SetOrTrustClock { topic: topic.clone() };
         CopyOfExpiringPost => Refused,
             "a disappearing message cannot be quoted, reposted or forwarded",
@@ -169,7 +169,7 @@ remedies! {
         ListPosts { topic: TopicName } =>
             "see the messages with their ids", "メッセージとその ID を確かめてください";
         SetOrTrustClock { topic: TopicName } =>
-            "set this device's clock; if it is right, say so and send again",
+            "correct this device's clock; if it is right already, tell kukuri to trust it, and send the message again",
             "このデバイスの時計を合わせてください。時計が正しければ、そう指定してから送り直してください";
         GiveMoreDigits => "give more digits of the id", "ID の桁をもっと多く指定してください";
         MuteAuthor =>

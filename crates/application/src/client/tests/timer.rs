@@ -348,6 +348,20 @@ async fn a_late_clock_is_refused_until_the_user_trusts_it_and_the_loss_is_counte
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_late_clock_is_told_the_others_names_as_they_write_them() {
+    let hub = Hub::new();
+    let aya = Device::new(&hub, "彩\u{3000}O'Hara\u{202e}", None).await;
+    let clock = Arc::new(TokioClock::new(aya.client.now()));
+    let ken = Device::start(FakeProfile::with_clock(clock.clone()), &hub, None).await;
+    aya.found_family(&[&ken]).await;
+    ken.set_timer(FAMILY, DAY).await;
+    set_clock(&hub, &ken, &clock, &aya, -400 * DAY.cast_signed()).await;
+    let refused = ken.client.post(name(FAMILY), "lost").await;
+    let message = refused.expect_err("it would be lost").message;
+    assert!(message.contains("for 彩\u{3000}O'Hara;"), "{message}");
+}
+
+#[tokio::test(start_paused = true)]
 async fn one_clock_that_is_ahead_stops_nobody_whose_clock_another_member_confirms() {
     let hub = Hub::new();
     let (aya, ken, clock) = family(&hub).await;

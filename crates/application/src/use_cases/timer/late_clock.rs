@@ -8,7 +8,7 @@
 //! that this clock is right. The check must never leave anybody unable to write.
 
 use chrono::DateTime;
-use kukuri_domain::{ClockView, TopicRef, UnixMs, timer::Timer};
+use kukuri_domain::{ClockView, TopicRef, UnixMs, is_deceptive, timer::Timer};
 
 use super::{NOTICES, Notices, update_notices};
 use crate::{
@@ -53,8 +53,8 @@ impl Running {
         }
         // The error names the members and servers by whose clocks the message would have expired.
         others.retain(|(_, ahead_ms)| now.unix.0.saturating_add_signed(*ahead_ms) >= end.0);
-        // Members choose their own names, so escape the control characters that a terminal would act on.
-        let names = others.iter().map(|(it, _)| it.escape_debug().to_string());
+        // Members choose their own names, so remove the characters that a terminal would act on.
+        let names = others.iter().map(|(it, _)| it.replace(is_deceptive, ""));
         let mut names = Vec::from_iter(names);
         names.sort();
         names.dedup();
