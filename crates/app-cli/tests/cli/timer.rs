@@ -65,7 +65,9 @@ fn slow_a_message_that_has_missed_the_timer_is_marked_until_its_writer_deletes_i
     let id = &posted["event"]["id"].as_str().expect("an id")[..8];
     let hint = format!("to delete it: kukuri delete family {id}");
     assert!(!ok(&mika, &["status"]).out.contains("of your messages"));
-    ok(&ken, &["status"]).check(0, &["1 of your messages", &hint]);
+    let status = ok(&ken, &["status"]).out;
+    assert!(status.contains("1 of your messages"), "{status}");
+    assert!(status.contains(&hint), "{status}");
     ok(&ken, &["delete", "family", id]);
     assert!(!ok(&ken, &["status"]).out.contains("of your messages"));
 }
