@@ -9,7 +9,7 @@
 
 use std::collections::BTreeSet;
 
-use kukuri_domain::{AuthorId, EntryKey, EventRef, TopicRef};
+use kukuri_domain::{AuthorId, EntryKey, EventRef, TopicRef, is_deceptive};
 
 use crate::{
     Failure,
@@ -239,7 +239,7 @@ fn problem_of(write: &EntryView) -> TrustProblem {
     // Anybody can take any name, so the start of the public key always stands beside it.
     let digits = write.author.pubkey.short();
     let author = match &write.author.name {
-        Some(name) => format!("{} ({digits})", name.escape_debug()),
+        Some(name) => format!("{} ({digits})", name.replace(is_deceptive, "")),
         None => digits,
     };
     if write.outcome == Outcome::Lost {
