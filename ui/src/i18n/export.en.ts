@@ -17,5 +17,5 @@ export const exportEn = {
   missing_files: (count: string) => `Files left out because they are not on this device: ${count}`,
   expiring_messages: (count: string) => `Disappearing messages left out: ${count}`,
   secrets: (count: string) =>
-    `Texts and files with an invite or a key, which was left out: ${count}`,
+    `Texts and files from which an invite or a key was left out: ${count}`,
 };

@@ -61,7 +61,7 @@ impl ExportView {
         }
         if secrets > 0 {
             notes.push(words!(
-                "Texts and files with an invite or a key, which was left out: {secrets}",
+                "Texts and files from which an invite or a key was left out: {secrets}",
                 "招待や鍵が入っていたテキストとファイル（招待や鍵は含めていません）: {secrets} 件"
             ));
         }

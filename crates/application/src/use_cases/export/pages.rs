@@ -301,8 +301,9 @@ fn rows<'a>(locale: &Locale, links: impl Iterator<Item = &'a Link>) -> String {
 /// Renders the section that says what was left out. `notes` is the HTML that only concerns one topic.
 fn about(locale: &Locale, notes: String, counts: &ExportView) -> String {
     let mut html = note(locale.pick(
-        "An export never has deleted or disappearing messages, or the text from before an edit.",
-        "削除されたメッセージ、消えるメッセージ、編集前の本文はエクスポートに含まれません。",
+        "An export never has disappearing messages, or the text from before an edit. It has a deleted message only if \
+         that was deleted while a device was lost.",
+        "消えるメッセージと編集前の本文はエクスポートに含まれません。削除されたメッセージは、デバイスの紛失中に削除されたものだけを含みます。",
     ));
     html += &notes;
     html.extend(
