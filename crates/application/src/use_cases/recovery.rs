@@ -1,4 +1,4 @@
-//! Shuts a lost or stolen device out of its person's private topics (ADR 0060, ADR 0076, ADR 0110).
+//! Shuts a lost or stolen device out of its person's private topics (ADR 0060, ADR 0076, ADR 0108).
 //!
 //! A thief has the person's account key, so he can sign in their name. He may also have their *member keys*, each of
 //! which gives devices access to one private topic, and the *owner keys* of the topics that they founded. A member key

@@ -1,4 +1,4 @@
-//! Decides when a topic's line is ticked after a theft that the user has reported on this device (ADR 0110).
+//! Decides when a topic's line is ticked after a theft that the user has reported on this device (ADR 0108).
 //!
 //! A tick promises that the thief is out, and that every device on the member list knows it. So all of these must hold
 //! at once:
