@@ -141,14 +141,16 @@ impl Simulation {
     /// The topics whose posts a device may show above those of `topic`: those that it continues, or the talks with
     /// the same person that the device has left.
     fn list_earlier(&self, device: Device, topic: TopicId) -> Vec<TopicId> {
-        let Some(talk) = self.talks.get(&topic) else {
+        if self.ids.values().any(|id| *id == topic) {
             let chain = successors(self.earlier_topic(topic), |new| self.earlier_topic(*new));
             return chain.collect();
-        };
-        let people = BTreeSet::from(talk.people);
+        }
+        // After a theft a node founds a talk by itself. No act says with whom, so any talk may be its earlier one.
+        let people = self.talks.get(&topic).map(|it| BTreeSet::from(it.people));
         let joined = &self.disks[&device].joined;
         let others = self.talks.iter().filter(|(id, other)| {
-            **id != topic && !joined.contains(*id) && BTreeSet::from(other.people) == people
+            let theirs = BTreeSet::from(other.people);
+            **id != topic && !joined.contains(*id) && people.as_ref().is_none_or(|it| *it == theirs)
         });
         others.map(|(id, _)| *id).collect()
     }
