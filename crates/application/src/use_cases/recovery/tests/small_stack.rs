@@ -20,10 +20,7 @@ fn founding_joining_posting_and_recovering_fit_a_small_stack() {
         let runtime = runtime.enable_time().start_paused(true).build();
         runtime.expect("a runtime").block_on(recover_and_post());
     };
-    let bytes = std::env::var("KIB").map_or(STACK_BYTES, |it| {
-        it.parse::<usize>().expect("a number") << 10
-    }); // TEMP
-    let thread = thread::Builder::new().stack_size(bytes).spawn(run);
+    let thread = thread::Builder::new().stack_size(STACK_BYTES).spawn(run);
     let outcome = thread.expect("a thread").join();
     outcome.unwrap_or_else(|panic| resume_unwind(panic));
 }
