@@ -26,7 +26,7 @@ mod m0019_word_starts;
 mod m0020_erasing;
 mod m0020_loose_terms;
 mod m0021_own_events_by_time;
-mod m0021_spared_deletions;
+mod m0022_spared_deletions;
 
 use kukuri_ports::StoreError;
 use rusqlite::Connection;
@@ -37,7 +37,7 @@ use crate::error::sqlite_error;
 /// Marks the file as ours in its header ("kuku"), see `PRAGMA application_id`.
 const APPLICATION_ID: i64 = 0x6b75_6b75;
 
-fn all() -> [M<'static>; 21] {
+fn all() -> [M<'static>; 22] {
     [
         M::up_with_hook(m0001_events::SQL, |conn| {
             Ok(conn.pragma_update(None, "application_id", APPLICATION_ID)?)
@@ -73,9 +73,8 @@ fn all() -> [M<'static>; 21] {
         M::up_with_hook(m0020_erasing::SQL, |conn| {
             Ok(m0020_loose_terms::queue_earlier(conn)?)
         }),
-        M::up_with_hook(m0021_own_events_by_time::SQL, |conn| {
-            Ok(conn.execute_batch(m0021_spared_deletions::SQL)?)
-        }),
+        M::up(m0021_own_events_by_time::SQL),
+        M::up(m0022_spared_deletions::SQL),
     ]
 }
 
@@ -130,7 +129,7 @@ pub(crate) fn migrate(conn: &mut Connection) -> Result<(), StoreError> {
 pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
     // The newest first: an older file lacks a longer start of the list.
     const ADDED: &[&str] = &[
-        m0021_spared_deletions::EMPTY,
+        m0022_spared_deletions::EMPTY,
         m0021_own_events_by_time::VIEW,
         m0019_word_starts::VIEW,
         m0017_late_and_unsent::TEMPORARY,
@@ -145,7 +144,8 @@ pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
         m0007_edits::EMPTY,
     ];
     let missing = match schema {
-        21 => 0,
+        22 => 0,
+        21 => 1,
         20 => 2,
         // Only a running node reads the arrival numbers of schema 18, and the queue of erasing.
         17..=19 => 3,

@@ -1,6 +1,6 @@
-//! Schema 21: the deleted events that were not erased, because a thief may have deleted them.
+//! Schema 22: the deleted events that were not erased, because a thief may have deleted them.
 //!
-//! Owns its SQL, which never changes again. Schema 20 kept no record of them.
+//! Owns its SQL, which never changes again. Schema 21 kept no record of them.
 
 pub(super) const SQL: &str = "
 CREATE TABLE spared_deletions (
