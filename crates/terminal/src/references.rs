@@ -3,14 +3,11 @@
 //! Must never choose between several that are meant.
 
 use chrono::Local;
-use kukuri_application::{
-    catalogue::{Remedy, problems::NodeRemedy},
-    views::{AuthorView, PostView},
-};
+use kukuri_application::views::{AuthorView, PostView};
 use kukuri_domain::{AuthorId, EventRef, TopicRef, words};
 use kukuri_node::{Client, Code, Failure, client::ReadQuery};
 
-use crate::{language::say, render::Render, text};
+use crate::{failure::is_older_node, language::say, render::Render, text};
 
 /// A post in one of the forms that people use.
 #[derive(Debug, Clone, Copy)]
@@ -99,9 +96,8 @@ impl PostName {
 
 /// The post that the user wrote last. Returns `None` if the node is of an earlier release, which cannot tell.
 async fn find_last_own(client: &Client, topic: &TopicRef) -> Result<Option<PostView>, Failure> {
-    let is_older = Remedy::from(NodeRemedy::MatchVersionOrStop);
     match client.last_own_post(topic).await {
-        Err(failure) if failure.remedy.as_deref() == Some(&is_older) => Ok(None),
+        Err(failure) if is_older_node(&failure) => Ok(None),
         found => found,
     }
 }
