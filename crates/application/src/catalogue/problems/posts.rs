@@ -169,7 +169,7 @@ remedies! {
         ListPosts { topic: TopicName } =>
             "see the messages with their ids", "メッセージとその ID を確かめてください";
         SetOrTrustClock { topic: TopicName } =>
-            "correct this device's clock; if it is right already, tell kukuri to trust it, and send the message again",
+            "correct this device's clock; if it is right already, choose to trust it, and send the message again",
             "このデバイスの時計を合わせてください。時計が正しければ、そう指定してから送り直してください";
         GiveMoreDigits => "give more digits of the id", "ID の桁をもっと多く指定してください";
         MuteAuthor =>
