@@ -10,7 +10,6 @@
 //! A stored post's expiry must never be derived from the topic's timer. Only the time that its author has signed
 //! counts.
 
-mod late_clock;
 mod requests;
 pub(crate) mod unconfirmed;
 mod views;

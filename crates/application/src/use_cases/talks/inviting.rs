@@ -26,7 +26,7 @@ use crate::{
         talks::all_talks,
         topic_names::Naming,
     },
-    use_cases::{devices::Devices, lookup::rosters::group_of},
+    use_cases::devices::Devices,
     views::TopicEvent,
 };
 
@@ -77,7 +77,9 @@ impl Talks {
         person: AuthorId,
         topic: &TopicHandle,
     ) -> Result<bool, Failure> {
-        group_of(topic)?;
+        if topic.group().is_none() {
+            return Err(Failure::not_private(&topic.name()));
+        }
         let talks = all_talks(self.ports.store.as_ref()).await?;
         if talks.iter().any(|talk| talk.topic == topic.keys().id) {
             return Err(TalkProblem::InviteToTalk { talk: topic.name() }.into());

@@ -2,6 +2,8 @@
 //!
 //! The timer is an entry in the topic's key-value store, so setting it is a write that reaches all members.
 
+mod late_clock;
+
 use kukuri_domain::{
     EventId, TopicRef,
     timer::{TIMER_KEY, Timer},

@@ -10,12 +10,14 @@
 use chrono::DateTime;
 use kukuri_domain::{ClockView, TopicRef, UnixMs, is_deceptive, timer::Timer};
 
-use super::{NOTICES, Notices, update_notices};
 use crate::{
     Failure,
     catalogue::problems::PostProblem,
     engine::TopicHandle,
-    use_cases::context::{Running, Stored},
+    use_cases::{
+        context::{Running, Stored},
+        timer::{NOTICES, Notices, update_notices},
+    },
 };
 
 /// How long the check is skipped after the user has said that the clock is right. A jump of the clock out of that
