@@ -538,7 +538,7 @@ const IMPORT_EXAMPLES: AfterHelp = AfterHelp(&[
     ),
     Text(
         "kukuri knows the output of 'consul kv export' and 'etcdctl get -w json', and decodes its base64.\n\
-         Flags and leases are left out, so these values do not expire. A value that is too large for an entry\n\
+         Flags and leases are left out, so these values do not expire. A value that is larger than 64 kB\n\
          becomes a file, as with 'kv put'.",
         "'consul kv export' と 'etcdctl get -w json' の出力は、形式を見分けて Base64 を元に戻す。\n\
          フラグとリースは引き継がないので、値に期限は付かない。大きな値は、kv put と同じくファイルになる。",

@@ -105,7 +105,7 @@ impl Finding {
             ),
             Finding::SecretFileReadable { file } => words!(
                 "other users of this machine can read the secret in {file}. Give the file the mode 0400, or put it into a folder that only you can open",
-                "このコンピューターのほかのユーザーも {file} の秘密を読めます。ファイルのモードを 0400 にするか、自分だけが開けるフォルダーに置いてください"
+                "このパソコンのほかのユーザーも {file} の秘密を読めます。ファイルのモードを 0400 にするか、自分だけが開けるフォルダーに置いてください"
             ),
             Finding::RootInProfile => words!(
                 "the profile belongs to another user, who cannot open the files that root makes in it; use sudo -u USER",

@@ -246,7 +246,7 @@ fn only_named(key: &EntryKey) -> Failure {
 fn not_stored(key: &EntryKey) -> Failure {
     let key = key.as_str().escape_debug();
     let message = words!(
-        "the value of '{key}' is too large for an entry, and must first be stored in a file",
+        "the value of '{key}' is too large for the key-value store, and must first be stored in a file",
         "'{key}' の値は大きすぎるため、先にファイルに保存する必要があります"
     );
     Failure::new(Code::Usage, message)
