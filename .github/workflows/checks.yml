@@ -1,4 +1,5 @@
-# Lint and the README's tests on three systems. A tag `v*` also makes the packages, and attaches them to a draft release.
+# Lint and the README's tests on three systems, and the slow tests on Linux.
+# A tag `v*` also makes the packages, and attaches them to a draft release.
 name: checks
 
 on:
@@ -31,9 +32,19 @@ jobs:
           node-version: 22
       # Without WebKitGTK, the checks would leave the desktop app out.
       - if: runner.os == 'Linux'
-        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends pkg-config libwebkit2gtk-4.1-dev
+        run: |
+          sudo apt-get update
+          sudo apt-get install -y --no-install-recommends build-essential faketime jq python3 pkg-config libwebkit2gtk-4.1-dev
+      - if: runner.os != 'Linux'
+        uses: actions/setup-python@v5
+        with:
+          python-version: "3.12"
       - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --component clippy,rustfmt
-      - run: cargo xtask test --full lint ordinary slow
+      # A named group fails if it lacks a prerequisite. `slow` needs faketime, which the tests use only on Linux.
+      - if: runner.os == 'Linux'
+        run: cargo xtask test --full lint ordinary slow
+      - if: runner.os != 'Linux'
+        run: cargo xtask test --full lint ordinary
 
   image:
     if: github.ref_type == 'tag'

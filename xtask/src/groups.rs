@@ -751,6 +751,7 @@ mod tests {
     use std::path::Path;
 
     use super::*;
+    use crate::prerequisite::Install;
 
     #[test]
     fn a_run_without_a_passed_test_is_noticed() {
@@ -837,6 +838,30 @@ mod tests {
         assert!(GROUPS.is_sorted_by_key(|group| group.stage));
         let is_taken = |stage: &Stage| GROUPS.iter().any(|group| group.name == stage.name());
         assert!(!STAGES.iter().any(is_taken));
+    }
+
+    #[test]
+    fn the_workflow_installs_the_debian_packages_of_the_groups_that_it_names() {
+        let path = Workspace::here()
+            .root()
+            .join(".github/workflows/checks.yml");
+        let workflow = std::fs::read_to_string(path).expect("readable");
+        let words_of = |command: &str| {
+            let lines = workflow.lines().filter(|line| line.contains(command));
+            Vec::from_iter(lines.flat_map(str::split_whitespace))
+        };
+        let named = words_of("run: cargo xtask test");
+        let installed = words_of("apt-get install");
+        assert!(named.contains(&"slow"), "{named:?}");
+        let groups = GROUPS
+            .iter()
+            .filter(|group| named.contains(&group.name) || named.contains(&group.stage.name()));
+        for needed in groups.flat_map(|group| group.needs) {
+            if let Install::Apt(packages) = needed.install {
+                let is_installed = packages.iter().all(|it| installed.contains(it));
+                assert!(is_installed, "{packages:?}");
+            }
+        }
     }
 
     #[test]

@@ -25,7 +25,7 @@ pub struct Suite {
     name: &'static str,
     /// What it runs unless groups are named.
     stages: &'static [Stage],
-    /// Whether it installs prerequisites, and then takes a skipped group for a failure.
+    /// Whether it installs prerequisites.
     installs: bool,
     /// Whether its ordinary tests use the full build even without `--full`.
     is_full: bool,
@@ -58,7 +58,7 @@ pub const RELEASE_CHECK: Suite = Suite {
 /// What a suite was asked for.
 #[derive(Debug, Default, clap::Args)]
 pub struct Args {
-    /// Only these groups or stages, in the order of the table
+    /// Only these groups or stages, in the order of the table; a skip fails
     #[arg(value_name = "GROUP", value_parser = groups::names())]
     pub groups: Vec<String>,
     /// Repeat what failed in the last run, and go on with what it did not reach
@@ -147,7 +147,10 @@ impl Suite {
         }
         let save = |pending: &Pending| pending::save(&path, pending);
         let report = self.run_groups(workspace, &groups, args, pending, save)?;
-        let is_good = !report.outcomes.iter().any(|it| self.fails(&it.verdict));
+        let is_good = !report
+            .outcomes
+            .iter()
+            .any(|it| self.fails(&it.verdict, args));
         if self.installs {
             tell_room(workspace);
         }
@@ -219,7 +222,7 @@ impl Suite {
                 if let Verdict::Failed(failures) = &outcome.verdict {
                     pending.insert(outcome.group.to_owned(), failure::tests(failures));
                     failed_stage = Some(stage);
-                } else if !self.fails(&outcome.verdict) {
+                } else if !self.fails(&outcome.verdict, args) {
                     pending.remove(outcome.group);
                 }
                 println!("{outcome}");
@@ -230,10 +233,12 @@ impl Suite {
         Ok(Report { outcomes })
     }
 
-    fn fails(&self, verdict: &Verdict) -> bool {
+    /// Whether a verdict fails the run. A group may be skipped only if nothing was installed for it, and nobody
+    /// asked for it by its name, by its stage or with `--failed`.
+    fn fails(&self, verdict: &Verdict, args: &Args) -> bool {
         match verdict {
             Verdict::Passed => false,
-            Verdict::Skipped(_) => self.installs,
+            Verdict::Skipped(_) => self.installs || args.failed || !args.groups.is_empty(),
             Verdict::Failed(_) | Verdict::NotReached => true,
         }
     }
@@ -355,14 +360,22 @@ mod tests {
             failed: failed.is_some(),
             ..Args::default()
         };
-        let mut pending = failed.unwrap_or_default();
+        check_with(suite, table, &args, failed.unwrap_or_default())
+    }
+
+    fn check_with(
+        suite: &Suite,
+        table: &[Group],
+        args: &Args,
+        mut pending: Pending,
+    ) -> (Vec<String>, Pending) {
         let mut left = Pending::new();
-        let groups = suite.choose(table, &args, &mut pending);
+        let groups = suite.choose(table, args, &mut pending);
         let save = |pending: &Pending| {
             left.clone_from(pending);
             Ok(())
         };
-        let report = suite.run_groups(&Workspace::here(), &groups, &args, pending, save);
+        let report = suite.run_groups(&Workspace::here(), &groups, args, pending, save);
         let text = report.expect("it runs").to_string();
         let lines = text.lines().map(|line| {
             if line.ends_with(" s") {
@@ -427,6 +440,24 @@ mod tests {
         assert_eq!(lines[1..], expected);
         assert!(pending.is_empty());
         assert!(check(&CI, &table, None).1.contains_key("rules"));
+    }
+
+    #[test]
+    fn a_skipped_group_fails_if_it_or_its_stage_was_named_and_again_with_failed() {
+        let table = [Group {
+            needs: &[ABSENT],
+            ..group("slow", Stage::System, |_| Ok(()))
+        }];
+        for name in ["slow", "system"] {
+            let args = Args {
+                groups: vec![name.to_owned()],
+                ..Args::default()
+            };
+            let (_, pending) = check_with(&TEST, &table, &args, Pending::new());
+            assert!(pending.contains_key("slow"), "{name}");
+            let (_, pending) = check(&TEST, &table, Some(pending));
+            assert!(pending.contains_key("slow"), "{name}, then --failed");
+        }
     }
 
     #[test]
