@@ -13,7 +13,7 @@ use std::{
 };
 
 use futures_util::future::join_all;
-use iroh::endpoint::Connection;
+use iroh::{EndpointId, endpoint::Connection};
 use tokio::time::sleep;
 use tracing::info;
 
@@ -47,27 +47,37 @@ impl Datagrams {
     }
 }
 
+/// The counters of all watched connections at one time, by the peer and the connection's id.
+type Reading = HashMap<(EndpointId, usize), Datagrams>;
+
 /// Closes the direct connections that have gone silent, as long as it is polled.
 pub(crate) async fn close_silent_paths(connections: Connections) {
-    let mut earlier = HashMap::new();
+    let mut earlier = Reading::new();
     loop {
         sleep(POLL_INTERVAL).await;
         let mut direct = connections.direct_with_spare_relay();
-        let mut counted = HashMap::new();
-        let mut suspects = HashSet::new();
-        for connection in &direct {
-            let now = Datagrams::of(connection);
-            let before = earlier.get(&connection.stable_id());
-            if before.is_some_and(|before| now.are_unanswered_since(*before)) {
-                suspects.insert(connection.remote_id());
-            }
-            counted.insert(connection.stable_id(), now);
-        }
-        earlier = counted;
+        let now: Reading = direct
+            .iter()
+            .map(|it| ((it.remote_id(), it.stable_id()), Datagrams::of(it)))
+            .collect();
+        let suspects = find_suspects(&earlier, &now);
+        earlier = now;
         // iroh keeps a peer's path until the last connection with that peer ends, so all of them are asked.
         direct.retain(|connection| suspects.contains(&connection.remote_id()));
         join_all(direct.into_iter().map(close_if_silent)).await;
     }
+}
+
+/// The peers with a connection that has sent something between two readings, and has received nothing.
+fn find_suspects(earlier: &Reading, now: &Reading) -> HashSet<EndpointId> {
+    let mut suspects = HashSet::new();
+    for (&(peer, connection), datagrams) in now {
+        let before = earlier.get(&(peer, connection));
+        if before.is_some_and(|before| datagrams.are_unanswered_since(*before)) {
+            suspects.insert(peer);
+        }
+    }
+    suspects
 }
 
 async fn close_if_silent(connection: Connection) {
@@ -75,5 +85,36 @@ async fn close_if_silent(connection: Connection) {
         let peer = connection.remote_id();
         info!(peer = %peer.fmt_short(), "a direct path has gone silent, and is given up");
         connection.close(0_u32.into(), b"the path is silent");
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use iroh::SecretKey;
+
+    use super::*;
+
+    fn peer(n: u8) -> EndpointId {
+        SecretKey::from_bytes(&[n; 32]).public()
+    }
+
+    /// Each row is a peer, a connection, and the datagrams that it has sent and received.
+    fn reading(rows: &[(u8, usize, u64, u64)]) -> Reading {
+        rows.iter()
+            .map(|&(n, connection, sent, received)| {
+                ((peer(n), connection), Datagrams { sent, received })
+            })
+            .collect()
+    }
+
+    #[test]
+    fn a_peer_is_suspected_only_if_a_connection_has_sent_and_got_nothing_back() {
+        let earlier = reading(&[(1, 10, 5, 5), (1, 11, 5, 5), (2, 20, 5, 5)]);
+        let check = |rows: &[(u8, usize, u64, u64)]| find_suspects(&earlier, &reading(rows));
+        assert!(check(&[(1, 10, 5, 5)]).is_empty(), "it is idle");
+        assert!(check(&[(1, 10, 9, 6)]).is_empty(), "it answers");
+        assert!(check(&[(1, 12, 9, 5)]).is_empty(), "it is new");
+        let one_is_silent = [(1, 10, 6, 5), (1, 11, 5, 5), (2, 20, 6, 6)];
+        assert_eq!(check(&one_is_silent), HashSet::from([peer(1)]));
     }
 }

@@ -118,6 +118,12 @@ pub(crate) const SCENARIOS: &[Scenario] = &[
         run: |_| Box::pin(homes::new_address()),
     },
     Scenario {
+        name: "silent-path",
+        about: "a direct path that has gone silent is given up, and a relay carries the post",
+        in_ci: true,
+        run: |_| Box::pin(homes::silent_path()),
+    },
+    Scenario {
         name: "nat-alone",
         about: "two homes behind NAT cannot meet without either, and say so",
         in_ci: false,

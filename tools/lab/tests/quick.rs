@@ -32,6 +32,7 @@ lab_tests! {
     lab_relay_video,
     lab_trial,
     lab_nat_mapping,
+    lab_silent_path,
     lab_bridges,
     lab_containers,
     lab_https_only,

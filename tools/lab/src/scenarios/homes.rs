@@ -142,12 +142,34 @@ pub(super) async fn new_address() -> anyhow::Result<Report> {
     let mut report = Report::begin("a router gets a new public address; a DHT and a relay");
     for peer in [Peer::Public, Peer::BehindOpenPort, Peer::BehindNat] {
         for (writer, who) in [(0, "from"), (1, "to")] {
-            let took = post_after_new_address(peer, writer).await?;
+            let took = post_after_new_address(peer, writer).await?.took;
             let what = format!("a post {who} that home, with a peer that is {peer:?}");
             report.check(Check::time(&what, took, NEW_ADDRESS_TARGET));
         }
     }
     Ok(report)
+}
+
+/// The one case of [`new_address`] in which the direct path stays silent. iroh gives it up too, only later, so on a
+/// busy machine the time cannot show that kukuri did. The log does.
+pub(super) async fn silent_path() -> anyhow::Result<Report> {
+    let mut report = Report::begin("a direct path goes silent while a relay works");
+    let delivery = post_after_new_address(Peer::BehindOpenPort, 0).await?;
+    report.check(Check::time(
+        "a post is there",
+        delivery.took,
+        NEW_ADDRESS_TARGET,
+    ));
+    let is_given_up = delivery.logs.contains("a direct path has gone silent");
+    report.check(Check::new("a node has given up the path", is_given_up));
+    Ok(report)
+}
+
+/// How the first post after a new address has arrived.
+struct Delivery {
+    took: Duration,
+    /// The logs of both nodes.
+    logs: String,
 }
 
 /// Where the other member is.
@@ -161,7 +183,7 @@ enum Peer {
     BehindNat,
 }
 
-async fn post_after_new_address(peer: Peer, writer: usize) -> anyhow::Result<Duration> {
+async fn post_after_new_address(peer: Peer, writer: usize) -> anyhow::Result<Delivery> {
     let mut net = Net::new()?;
     let _dht = net.start_dht(0).await?;
     let relay = net.start_relay().await?;
@@ -191,7 +213,14 @@ async fn post_after_new_address(peer: Peer, writer: usize) -> anyhow::Result<Dur
 
     net.renumber(&mut homes[0].router)?;
     let post = nodes[writer].post(&topic, "still there?").await?;
-    all_hear(&nodes, &topic, &[post]).await
+    let took = all_hear(&nodes, &topic, &[post]).await?;
+    let mut logs = String::new();
+    for node in &nodes {
+        logs.push_str(&std::fs::read_to_string(
+            node.home().join("logs/kukuri.log"),
+        )?);
+    }
+    Ok(Delivery { took, logs })
 }
 
 pub(super) async fn by_port_mapping() -> anyhow::Result<Report> {
