@@ -6,6 +6,7 @@
 //! in a file of the one before it.
 
 use std::{
+    collections::BTreeSet,
     fs,
     path::{Path, PathBuf},
     sync::Arc,
@@ -19,6 +20,7 @@ use kukuri_ports::{
     PreferenceStore as _, StoreError, Timeline as _, TopicBook as _,
     testing::{clock::ManualClock, contract},
 };
+use rusqlite::Connection;
 use tempfile::TempDir;
 
 use crate::{
@@ -101,6 +103,38 @@ async fn every_earlier_schema_is_brought_up_to_date() {
             ),
         "KNOWN is the newest schema"
     );
+}
+
+/// A fixture keeps what the migrations of its day made. So if one of those migrations is changed later, only a new
+/// database has the change.
+#[tokio::test]
+async fn every_upgraded_database_has_the_definitions_of_a_new_one() {
+    let new = definitions_after_opening(&home()).await;
+    assert!(new.iter().any(|sql| sql.starts_with("CREATE TABLE events")));
+    for schema in 1..KNOWN {
+        let upgraded = definitions_after_opening(&home_of(schema)).await;
+        let only_upgraded = Vec::from_iter(upgraded.difference(&new));
+        let only_new = Vec::from_iter(new.difference(&upgraded));
+        assert!(
+            upgraded == new,
+            "a migration up to {schema} has changed; add a new one instead\n\
+             only in the upgraded database: {only_upgraded:#?}\nonly in a new one: {only_new:#?}"
+        );
+    }
+}
+
+/// The SQL of each table, index, view and trigger. It leaves out `seaql_migrations`, in which the programs that wrote
+/// the fixtures 1 to 6 listed their migrations. Nothing reads or drops that table.
+async fn definitions_after_opening(home: &TempDir) -> BTreeSet<String> {
+    const DEFINITIONS: &str =
+        "SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL AND name != 'seaql_migrations'";
+    make(home.path()).await;
+    let conn = Connection::open(home.path().join("kukuri.db")).expect("a database");
+    let mut query = conn.prepare(DEFINITIONS).expect("a query");
+    let rows = query
+        .query_map([], |row| row.get::<_, String>(0))
+        .expect("rows");
+    rows.map(|sql| sql.expect("text")).collect()
 }
 
 /// What ends and what replaces what is found in earlier files, too.
