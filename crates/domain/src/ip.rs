@@ -1,10 +1,11 @@
 //! Which IP addresses belong to the public internet.
 //!
-//! A URL that another person or a browser names must not lead a node into its own network.
+//! A URL or a DHT node that somebody else names must not lead a node into its own network, and the addresses that a
+//! node publishes must not tell strangers about that network.
 
 use std::net::{IpAddr, Ipv4Addr};
 
-/// Whether an address is outside the special-purpose ranges of RFC 6890.
+/// Whether an address is outside the special-purpose ranges of RFC 6890 and RFC 9637.
 pub fn is_public(ip: IpAddr) -> bool {
     match ip.to_canonical() {
         IpAddr::V4(ip) => {
@@ -20,7 +21,8 @@ pub fn is_public(ip: IpAddr) -> bool {
             [0x64, 0xff9b, 0, 0, 0, 0, high, low] | [0x2002, high, low, ..] => {
                 is_public(Ipv4Addr::from(u32::from(high) << 16 | u32::from(low)).into())
             }
-            [0x2001, ..=0x1ff | 0xdb8, ..] => false,
+            // Protocols such as Teredo, and the two ranges for documentation.
+            [0x2001, ..=0x1ff | 0xdb8, ..] | [0x3fff, ..=0xfff, ..] => false,
             [first, ..] => (0x2000..0x4000).contains(&first),
         },
     }
@@ -37,7 +39,8 @@ mod tests {
         public.split(' ').for_each(|ip| assert!(is(ip), "{ip}"));
         let special = "0.0.0.0 10.1.2.3 100.64.0.1 127.0.0.2 169.254.0.1 172.16.0.1 192.0.0.1 \
             192.168.1.1 198.18.0.1 203.0.113.1 224.0.0.1 255.255.255.255 :: ::1 fe80::1 fd00::1 \
-            ff02::1 ::ffff:10.0.0.1 64:ff9b::a00:1 2002:c0a8:101:: 2001::1 2001:db8::1";
+            ff02::1 ::ffff:10.0.0.1 64:ff9b::a00:1 2002:c0a8:101:: 2001::1 2001:db8::1 \
+            3fff::1 3fff:fff::1";
         special.split(' ').for_each(|ip| assert!(!is(ip), "{ip}"));
     }
 }

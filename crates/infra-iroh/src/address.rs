@@ -3,10 +3,10 @@
 //! Owns every conversion of this edge, so that no other file decides what an invalid id or
 //! address means. Must never drop an address silently where the caller could act on it.
 
-use std::net::IpAddr;
-
 use iroh::{EndpointAddr, EndpointId, TransportAddr, endpoint::Connection};
-use kukuri_domain::{PeerAddress, PeerId, limits::PEER_ADDRESSES_MAX, peer::PathKind};
+use kukuri_domain::{
+    PeerAddress, PeerId, ip::is_public, limits::PEER_ADDRESSES_MAX, peer::PathKind,
+};
 use kukuri_ports::{NetworkError, Reason};
 
 /// The peer behind an endpoint.
@@ -73,26 +73,13 @@ pub(crate) fn transport_addresses(
         .filter(is_dialable)
 }
 
-/// Whether an address means the same machine everywhere (the registries of RFC 6890): others are
-/// of no use to strangers, and tell them about a private network.
-pub(crate) fn is_public(ip: IpAddr) -> bool {
-    match ip.to_canonical() {
-        IpAddr::V4(ip) => kukuri_domain::ip::is_public(ip.into()),
-        IpAddr::V6(ip) => {
-            let [a, b, ..] = ip.segments();
-            let is_documentation = (a, b) == (0x2001, 0xdb8) || (a == 0x3fff && b < 0x1000);
-            a & 0xe000 == 0x2000 && !is_documentation
-        }
-    }
-}
-
 /// What strangers may learn of an endpoint's addresses: relays, and what is public.
 pub(crate) fn public_addresses(addresses: &[TransportAddr]) -> Vec<TransportAddr> {
-    let is_public = |address: &&TransportAddr| match address {
+    let may_be_told = |address: &&TransportAddr| match address {
         TransportAddr::Ip(address) => is_public(address.ip()),
         _ => true,
     };
-    addresses.iter().filter(is_public).cloned().collect()
+    addresses.iter().filter(may_be_told).cloned().collect()
 }
 
 /// An endpoint with addresses.
@@ -131,41 +118,6 @@ mod tests {
             .expect("about half of all strings are no points of the curve");
         let error = endpoint_id(bad).expect_err("it is no key");
         assert!(error.to_string().contains("not a public key"), "{error}");
-    }
-
-    #[test]
-    fn only_what_is_valid_everywhere_is_public() {
-        let public = ["1.1.1.1", "100.128.0.1", "198.51.99.1", "2606:4700::1111"];
-        let others = [
-            "10.0.0.1",
-            "172.16.0.1",
-            "192.168.1.4",
-            "100.64.0.1",
-            "127.0.0.1",
-            "169.254.1.1",
-            "0.0.0.0",
-            "192.0.2.1",
-            "198.18.0.1",
-            "224.0.0.251",
-            "255.255.255.255",
-            "::1",
-            "::",
-            "fe80::1",
-            "fd00::1",
-            "ff02::fb",
-            "2001:db8::1",
-            "::ffff:10.0.0.1",
-        ];
-        let ips = |texts: &[&str]| -> Vec<IpAddr> {
-            let parse = |text: &&str| text.parse().expect("an address");
-            texts.iter().map(parse).collect()
-        };
-        for ip in ips(&public) {
-            assert!(is_public(ip), "{ip}");
-        }
-        for ip in ips(&others) {
-            assert!(!is_public(ip), "{ip}");
-        }
     }
 
     #[test]

@@ -18,18 +18,12 @@ use iroh::{
     },
     endpoint::{BindOpts, Builder, PortmapperConfig, presets},
 };
-use kukuri_domain::wire::AGENT_BYTES_MAX;
+use kukuri_domain::{ip::is_public, wire::AGENT_BYTES_MAX};
 use kukuri_ports::NetworkError;
 
 use crate::{
-    address::{is_public, public_addresses},
-    congestion,
-    connections::Connections,
-    copies::Copies,
-    dead_relays::DeadRelays,
-    dht::PublishedAddresses,
-    dns::Resolver,
-    https::HttpsConfig,
+    address::public_addresses, congestion, connections::Connections, copies::Copies,
+    dead_relays::DeadRelays, dht::PublishedAddresses, dns::Resolver, https::HttpsConfig,
     known::KnownAddresses,
 };
 
@@ -293,6 +287,9 @@ mod tests {
             ("http://nas.local", true),
             ("https://1.1.1.1", false),
             ("https://[2606:4700::1111]", false),
+            // NAT64 and 6to4 lead to 1.1.1.1 and 192.168.1.2.
+            ("https://[64:ff9b::101:101]", false),
+            ("http://[2002:c0a8:102::1]", true),
             ("https://relay.pkarr.org", false),
         ] {
             let parsed = url.parse().expect("a URL");

@@ -14,6 +14,7 @@ use std::{
 
 use futures_util::{StreamExt as _, future::join_all, stream::FuturesUnordered};
 use iroh::{RelayMode, RelayUrl};
+use kukuri_domain::ip::is_public;
 use kukuri_ports::Reason;
 use tokio::{
     net::{TcpStream, UdpSocket},
@@ -23,7 +24,6 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 
 use crate::{
-    address::is_public,
     dht::{DhtClient, DhtConfig},
     dns::Resolver,
     https::target_of,

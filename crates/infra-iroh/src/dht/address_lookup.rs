@@ -17,7 +17,7 @@ use iroh::address_lookup::{
 };
 use iroh::{EndpointId, SecretKey, TransportAddr};
 use iroh_dns::pkarr::{SignedPacket, Timestamp};
-use kukuri_domain::UnixMs;
+use kukuri_domain::{UnixMs, ip::is_public};
 use kukuri_ports::Priority;
 use n0_mainline::{MutableItem, SigningKey};
 use rand::Rng;
@@ -29,7 +29,7 @@ use tracing::debug;
 
 use super::client::{DhtClient, DhtError, Lookup, LookupOptions, Overwrite, Width, put_timeout};
 use crate::{
-    address::{is_public, peer_address, public_addresses},
+    address::{peer_address, public_addresses},
     copies::Copies,
     timer::sleep_until_some,
 };

@@ -5,10 +5,10 @@
 use std::net::{Ipv4Addr, SocketAddrV4};
 
 use iroh::{PublicKey, Signature};
+use kukuri_domain::ip::is_public;
 use n0_mainline::{Id, MutableItem};
 
 use super::contact::Contact;
-use crate::address::is_public;
 use crate::dht::bencode::{entry, integer, string};
 
 /// Bytes of a node in compact form: id, address and port.
