@@ -10,7 +10,7 @@ use kukuri_node::{Failure, home::in_home_folder};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes, read_hidden},
     console::{Console, aside},
-    language::{chosen, say},
+    language::{chosen, pick, say},
 };
 use kukuri_wiring::{Ask, PassphraseSource, Person, Reason, secret_file};
 
@@ -83,12 +83,23 @@ fn passphrase_at_prompt(vault: &Path, reason: Reason) -> PassphraseSource {
     }))
 }
 
+/// Each prompt names what its passphrase protects, because one command may ask for two different ones.
 fn prompt(ask: Ask, vault: &str, reason: Reason) -> String {
+    let subject = match reason {
+        Reason::NewProfile | Reason::Move => pick("the key file", "鍵のファイル"),
+        Reason::Export => pick("the exported key", "書き出した鍵"),
+        Reason::Backup => pick("the backup", "バックアップ"),
+    };
     match ask {
-        Ask::Open { attempt: 1 } => say!("passphrase: ", "パスフレーズ: "),
+        Ask::Open { attempt: 1 } => say!(
+            "passphrase for {subject}: ",
+            "{subject}のパスフレーズ: ",
+            subject = subject
+        ),
         Ask::Open { .. } => say!(
-            "wrong passphrase, try again: ",
-            "パスフレーズが違います。もう一度: "
+            "wrong passphrase for {subject}, try again: ",
+            "{subject}のパスフレーズが違います。もう一度: ",
+            subject = subject
         ),
         Ask::Choose { attempt: 1 } => {
             let what = match reason {
@@ -121,19 +132,30 @@ fn prompt(ask: Ask, vault: &str, reason: Reason) -> String {
             };
             format!(
                 "{what}\n{}",
-                say!("new passphrase: ", "新しいパスフレーズ: ")
+                say!(
+                    "new passphrase for {subject}: ",
+                    "{subject}の新しいパスフレーズ: ",
+                    subject = subject
+                )
             )
         }
         Ask::Choose { .. } => say!(
-            "empty, or not the same twice; new passphrase: ",
-            "空か、二回の入力が一致しません。新しいパスフレーズ: "
+            "empty, or not the same twice; new passphrase for {subject}: ",
+            "空か、二回の入力が一致しません。{subject}の新しいパスフレーズ: ",
+            subject = subject
         ),
-        Ask::Repeat => say!("the same again: ", "もう一度: "),
+        Ask::Repeat => say!(
+            "repeat the passphrase for {subject}: ",
+            "{subject}のパスフレーズをもう一度: ",
+            subject = subject
+        ),
     }
 }
 
 #[cfg(test)]
 mod tests {
+    use kukuri_terminal::language::{in_english, in_japanese};
+
     use super::*;
 
     #[test]
@@ -146,6 +168,29 @@ mod tests {
             Reason::NewProfile,
         );
         assert!(matches!(source, PassphraseSource::File(file) if file == Path::new("x")));
+    }
+
+    #[test]
+    fn each_prompt_says_which_passphrase_it_asks_for() {
+        for (reason, english, japanese) in [
+            (Reason::NewProfile, "for the key file", "鍵のファイルの"),
+            (Reason::Move, "for the key file", "鍵のファイルの"),
+            (Reason::Export, "for the exported key", "書き出した鍵の"),
+            (Reason::Backup, "for the backup", "バックアップの"),
+        ] {
+            for ask in [
+                Ask::Open { attempt: 1 },
+                Ask::Open { attempt: 2 },
+                Ask::Choose { attempt: 1 },
+                Ask::Choose { attempt: 2 },
+                Ask::Repeat,
+            ] {
+                let asked = in_english(|| prompt(ask, "", reason));
+                assert!(asked.contains(english), "{asked}");
+                let asked = in_japanese(|| prompt(ask, "", reason));
+                assert!(asked.contains(japanese), "{asked}");
+            }
+        }
     }
 
     #[test]

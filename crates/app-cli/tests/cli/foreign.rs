@@ -165,7 +165,7 @@ fn foreign_console_takes_a_ticket_a_passphrase_a_post_and_ctrl_c() {
     assert_eq!(accepting.exit_code(), Some(0));
 
     let mut chat = on_console(&ken.bare(&["join", "family"]));
-    chat.wait_for("passphrase:");
+    chat.wait_for("passphrase for the key file:");
     chat.press(&format!("{TYPED}\r"));
     chat.wait_for("private");
     chat.press(&format!("{TYPED}\r"));

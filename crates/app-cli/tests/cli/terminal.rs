@@ -162,13 +162,13 @@ fn slow_the_first_start_without_a_keyring_asks_for_a_file_and_its_passphrase_and
     terminal.wait_for("Keep the keys in that file? [y/N] ");
     terminal.press("y\r");
     terminal.wait_for("This profile has no keys yet");
-    terminal.wait_for("new passphrase: ");
+    terminal.wait_for("new passphrase for the key file: ");
     terminal.press("correct horse\r");
-    terminal.wait_for("the same again: ");
+    terminal.wait_for("repeat the passphrase for the key file: ");
     terminal.press("correct hose\r");
-    terminal.wait_for("not the same twice; new passphrase: ");
+    terminal.wait_for("not the same twice; new passphrase for the key file: ");
     terminal.press("correct horse\r");
-    terminal.wait_for("the same again: ");
+    terminal.wait_for("repeat the passphrase for the key file: ");
     terminal.press("correct horse\r");
     terminal.wait_for("#lobby  public topic");
     assert!(!terminal.seen.contains("horse"), "{:?}", terminal.seen);
@@ -176,9 +176,9 @@ fn slow_the_first_start_without_a_keyring_asks_for_a_file_and_its_passphrase_and
     assert_eq!(terminal.end(), Some(0));
 
     let mut terminal = Terminal::start(&mut home.bare(&["join", "lobby"]));
-    terminal.wait_for("passphrase: ");
+    terminal.wait_for("passphrase for the key file: ");
     terminal.press("wrong\r");
-    terminal.wait_for("wrong passphrase, try again: ");
+    terminal.wait_for("wrong passphrase for the key file, try again: ");
     terminal.press("correct horse\r");
     terminal.wait_for("looking for members");
     terminal.press("\x04");
@@ -208,7 +208,7 @@ fn slow_a_yes_to_the_file_is_asked_for_once() {
     let mut terminal = Terminal::start(&mut home.bare(&["join", "lobby"]));
     terminal.wait_for("Keep the keys in that file? [y/N] ");
     terminal.press("y\r");
-    terminal.wait_for("new passphrase: ");
+    terminal.wait_for("new passphrase for the key file: ");
     terminal.press("\x03");
     assert_eq!(terminal.end(), Some(130));
     assert!(!home.path().join("vault").exists());
@@ -225,7 +225,7 @@ fn slow_ctrl_c_at_the_passphrase_leaves_nothing_behind() {
     let home = Home::new();
     let mut command = home.bare(&["join", "lobby"]);
     let mut terminal = Terminal::start(command.env("KUKURI_KEYRING__STORE", "file"));
-    terminal.wait_for("new passphrase: ");
+    terminal.wait_for("new passphrase for the key file: ");
     terminal.press("abc\x03");
     assert_eq!(terminal.end(), Some(130));
     assert!(!home.path().join("vault").exists());

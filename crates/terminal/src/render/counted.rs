@@ -24,6 +24,7 @@ nouns! {
     missed_posts => "{n} missed message", "{n} missed messages", "未取得のメッセージ {n} 件";
     nodes => "{n} node", "{n} nodes", "{n} ノード";
     older_posts => "{n} older message", "{n} older messages", "前のメッセージ {n} 件";
+    other_members => "{n} other member", "{n} other members", "ほかのメンバー {n} 人";
     other_posts => "{n} other message", "{n} other messages", "ほかのメッセージ {n} 件";
     peers => "{n} peer", "{n} peers", "接続 {n}";
     posts => "{n} message", "{n} messages", "メッセージ {n} 件";

@@ -478,10 +478,10 @@ impl<Tz: TimeZone> Render<Tz> {
     pub fn entered(&self, topic: &TopicView, members: &[MemberView]) -> String {
         say!(
             "you are in #{topic}, with {members}; chat: kukuri join {argument}",
-            "#{topic} に参加しました（ほかに {members}）。チャット: kukuri join {argument}",
+            "#{topic} に参加しました（{members}）。チャット: kukuri join {argument}",
             topic = topic.name,
             argument = name_or_id(topic),
-            members = counted::members(members.len().saturating_sub(1) as u64)
+            members = counted::other_members(members.len().saturating_sub(1) as u64)
         )
     }
 
