@@ -1150,7 +1150,7 @@ impl Actor {
 
     /// Sends an event to the subscribers of this topic and to those of all topics, unless its author is muted.
     fn emit(&mut self, event: TopicEvent) {
-        let Some(event) = self.audience.shown(event) else {
+        let Some(event) = self.audience.shown(&self.keys, event) else {
             return;
         };
         self.audience.notify(&self.keys, &event);

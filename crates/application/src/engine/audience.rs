@@ -204,9 +204,10 @@ impl Audience {
     ///
     /// Writes to kukuri's reserved keys in the key-value store are not shown as entries. A write that pins a post
     /// becomes a change of that post. A write that describes the topic, such as its timer, is replaced by an event that
-    /// makes the subscribers read the topics' names and views again.
-    pub(super) fn shown(&self, mut event: TopicEvent) -> Option<TopicEvent> {
+    /// makes the subscribers read the topics' names and views again. The node's own tasks are still woken by it.
+    pub(super) fn shown(&self, topic: &TopicKeys, mut event: TopicEvent) -> Option<TopicEvent> {
         if matches!(&event, TopicEvent::Entry { entry } if describes_topic(&entry.key)) {
+            self.wake(&self.topic_name(topic), &event);
             self.broadcast(NodeEvent::changed(Changed::Names));
             return None;
         }
@@ -230,13 +231,18 @@ impl Audience {
     pub(super) fn notify(&self, topic: &TopicKeys, event: &TopicEvent) {
         let id = topic.id;
         let name = self.topic_name(topic);
-        let sleepers = self.sleepers.read().unwrap_or_else(PoisonError::into_inner);
-        let concerned = sleepers.iter().filter(|(filter, _)| filter(&name, event));
-        for wake in concerned.filter_map(|(_, wake)| wake.upgrade()) {
-            wake.notify_one();
-        }
+        self.wake(&name, event);
         if self.news.receiver_count() > 0 {
             self.broadcast(NodeEvent::of(NamedTopic { id, name }, event.clone()));
+        }
+    }
+
+    /// Wakes the tasks whose filter a topic's event passes.
+    fn wake(&self, topic: &TopicName, event: &TopicEvent) {
+        let sleepers = self.sleepers.read().unwrap_or_else(PoisonError::into_inner);
+        let concerned = sleepers.iter().filter(|(filter, _)| filter(topic, event));
+        for wake in concerned.filter_map(|(_, wake)| wake.upgrade()) {
+            wake.notify_one();
         }
     }
 

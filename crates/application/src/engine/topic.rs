@@ -572,7 +572,7 @@ impl TopicHandle {
     /// Sends an event to the local subscribers of this topic and to those of all topics, unless its author is muted.
     /// Nothing goes to peers.
     pub(crate) fn announce(&self, event: TopicEvent) {
-        if let Some(event) = self.audience.shown(event) {
+        if let Some(event) = self.audience.shown(&self.keys, event) {
             self.audience.notify(&self.keys, &event);
             self.notify(event);
         }

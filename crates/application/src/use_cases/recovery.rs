@@ -48,7 +48,7 @@ mod views;
 use std::sync::Arc;
 
 use kukuri_domain::PeerId;
-use tokio::sync::Mutex;
+use tokio::sync::{Mutex, Notify};
 
 use crate::{
     Failure,
@@ -75,6 +75,8 @@ pub(crate) struct Recovery {
     replacing: Arc<Mutex<()>>,
     /// Held while topics are renamed, stopped or started again.
     moving: Arc<Mutex<()>>,
+    /// Wakes `follow_moves`.
+    moves_changed: Arc<Notify>,
 }
 
 impl Recovery {
@@ -91,6 +93,7 @@ impl Recovery {
             files,
             replacing: Arc::default(),
             moving: Arc::default(),
+            moves_changed: Arc::default(),
         }
     }
 

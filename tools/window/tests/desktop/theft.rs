@@ -76,6 +76,7 @@ async fn desktop_a_family_moves_after_the_theft_of_the_owners_laptop() -> anyhow
     ken.click("招待を使う").await?;
     ken.find("#join-invite").await?.send_keys(ticket).await?;
     press(&ken, MAIN_BUTTON).await?;
+    shows(&ken, ".claims-tick", "本人の声で聞きました").await?;
     press(&ken, ".claims-tick input").await?;
     shows(&ken, ".dialog", "参加して移動する").await?;
     let heard = words(&mika).await?;

@@ -10,7 +10,6 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    sync::Arc,
     time::Duration,
 };
 
@@ -18,7 +17,7 @@ use kukuri_domain::{
     AuthorId, TopicId, TopicName, limits::TOPIC_NAME_CHARS_MAX, topic::Visibility,
 };
 use kukuri_protocol::{json::record_key, safeguard::Safeguard};
-use tokio::{sync::Notify, time::sleep};
+use tokio::time::sleep;
 
 use super::{Recovery, notices::Offer, record::TopicRecord, recreating::is_in};
 use crate::{
@@ -47,24 +46,26 @@ const OLD_SUFFIX: &str = "-old";
 /// The shortest pause between two passes of `follow_moves`, since every write to an entry of any topic triggers one.
 const PAUSE: Duration = Duration::from_millis(500);
 
-/// The pause between two passes while entries wait for the new topic to sync. No event signals that sync.
+/// The pause after a pass that failed, or that left entries waiting for the new topic to sync. No event signals that sync.
 const RETRY: Duration = Duration::from_secs(5);
 
 impl Recovery {
     /// Carries out what is left of the user's moves, until the future is dropped.
     pub(crate) async fn follow_moves(self) {
-        let changed = Arc::new(Notify::new());
-        self.engine.notify_on(may_change_moves, &changed);
+        let changed = &self.moves_changed;
+        self.engine.notify_on(may_change_moves, changed);
+        // An offer counts only once the stored membership logs show that its author is an owner.
+        self.engine.notify_on_log_change(changed);
         loop {
-            let has_values_due = self.carry_out_moves().await.unwrap_or_else(|failure| {
+            let needs_retry = self.carry_out_moves().await.unwrap_or_else(|failure| {
                 tracing::info!(why = %failure.in_one_line(), "failed to move to a new topic");
-                false
+                true
             });
             sleep(PAUSE).await;
             tokio::select! {
                 biased;
                 () = changed.notified() => {}
-                () = sleep(RETRY), if has_values_due => {}
+                () = sleep(RETRY), if needs_retry => {}
             }
         }
     }
@@ -72,40 +73,47 @@ impl Recovery {
     /// Moves to the new topic of an offer.
     pub(crate) async fn accept_move(&self, offer: &Offer) -> Result<(), Failure> {
         let _one_at_a_time = self.moving.lock().await;
-        self.forget_agreement(offer.new.id).await?;
-        // The node may have made an agreed move meanwhile.
-        if self.list_moves().await?.move_into(offer.new.id).is_some() {
-            return Ok(());
-        }
-        self.begin_move(offer.old.id, offer.new.id, false).await?;
-        self.stop_old_topic(offer.old.id).await?;
-        self.show_earlier_posts(offer.old.id, offer.new.id).await?;
-        self.bring_values(offer.old.id, offer.new.id)
-            .await
-            .map(drop)
+        // If this fails halfway, `follow_moves` does the rest.
+        self.moves_changed.notify_one();
+        self.make_move(offer.old.id, offer.new.id).await
     }
 
-    /// Records that the user wants to move from `old` when `new` offers that, and moves if it does already.
+    /// Moves from `old` to `new`, unless this device has done so. The caller must hold the mutex `Recovery::moving`.
+    async fn make_move(&self, old: TopicId, new: TopicId) -> Result<(), Failure> {
+        if self.list_moves().await?.move_into(new).is_some() {
+            return Ok(());
+        }
+        self.begin_move(old, new, false).await?;
+        self.stop_old_topic(old).await?;
+        self.show_earlier_posts(old, new).await?;
+        self.bring_values(old, new).await.map(drop)
+    }
+
+    /// Records that the user wants to move from `old`. `follow_moves` does that as soon as `new` offers it.
     pub(crate) async fn agree_to_move(&self, old: TopicId, new: TopicId) -> Result<(), Failure> {
         let agree = |agreed: &mut BTreeMap<TopicId, TopicId>| {
             agreed.insert(new, old);
         };
         self.ports.book.update_record(AGREED, agree).await?;
-        self.make_agreed_moves().await
+        self.moves_changed.notify_one();
+        Ok(())
     }
 
-    /// Makes the agreed moves whose offers have arrived.
+    /// Makes the agreed moves whose offers have arrived. The caller must hold the mutex `Recovery::moving`.
+    ///
+    /// An agreement is kept until its move is recorded or the user has left the new topic, so a failure cannot lose it.
     async fn make_agreed_moves(&self) -> Result<(), Failure> {
-        for (new, old) in self.ports.book.record(AGREED).await?.unwrap_or_default() {
+        let book = &self.ports.book;
+        for (new, old) in book.record(AGREED).await?.unwrap_or_default() {
             // Right after a start, this waits until the stored topics run.
             self.engine.all_topics().await;
-            if self.ports.book.joined_topic(new).await?.is_none() {
-                self.forget_agreement(new).await?;
-            } else if self.notices().has_offer(new).await? {
-                let mut offers = self.notices().list_offers().await?.into_iter();
-                if let Some(offer) = offers.find(|it| (it.old.id, it.new.id) == (old, new)) {
-                    self.accept_move(&offer).await?;
-                }
+            if self.notices().is_offered(old, new).await? {
+                self.make_move(old, new).await?;
+            }
+            let has_moved = self.list_moves().await?.move_into(new).is_some();
+            if has_moved || book.joined_topic(new).await?.is_none() {
+                let forget = |agreed: &mut BTreeMap<TopicId, TopicId>| agreed.remove(&new);
+                book.update_record(AGREED, forget).await?;
             }
         }
         Ok(())
@@ -130,6 +138,7 @@ impl Recovery {
         moved: &Move,
     ) -> Result<TopicHandle, Failure> {
         let _one_at_a_time = self.moving.lock().await;
+        self.forget_agreement(new).await?;
         let old = self.restart_old(new, moved).await?;
         let undone = Move {
             is_undone: true,
@@ -151,6 +160,7 @@ impl Recovery {
 
     /// Dismisses the warning that a topic was recreated and the offers to replace it, so that the user can write there.
     pub(crate) async fn stay(&self, topic: TopicId) -> Result<(), Failure> {
+        let _one_at_a_time = self.moving.lock().await;
         self.forget_agreement(topic).await?;
         let notices = self.notices();
         let offers = notices.list_offers().await?;
@@ -201,11 +211,18 @@ impl Recovery {
         let shared = self.shared().await?;
         let preferences = &self.devices.preferences;
         preferences.set_move(shared.as_ref(), new, &moved).await?;
+        self.hand_over(new, &moved).await
+    }
+
+    /// Gives the new topic the old one's mailbox, name and settings. Repeating this changes nothing.
+    async fn hand_over(&self, new: TopicId, moved: &Move) -> Result<(), Failure> {
+        let old = moved.old;
         self.copy_mailbox(old, new).await?;
         for topic in [old, new] {
             self.devices.stop_syncing_name(topic).await?;
         }
-        self.give_names(new, &moved).await?;
+        self.pass_name((old, &moved.after.old), (new, &moved.after.new))
+            .await?;
         self.hand_over_settings(old, new).await
     }
 
@@ -213,8 +230,8 @@ impl Recovery {
     ///
     /// Returns whether entries are still waiting to be copied, because a new topic has not synced yet.
     async fn carry_out_moves(&self) -> Result<bool, Failure> {
-        self.make_agreed_moves().await?;
         let _one_at_a_time = self.moving.lock().await;
+        self.make_agreed_moves().await?;
         let moves = self.list_moves().await?;
         let mut has_values_due = false;
         for (new, moved) in &moves.0 {
@@ -231,9 +248,7 @@ impl Recovery {
                     self.stop_if_complete(&recreated).await?;
                     continue;
                 }
-                self.copy_mailbox(old, *new).await?;
-                self.give_names(*new, moved).await?;
-                self.copy_notify_level(old, *new).await?;
+                self.hand_over(*new, moved).await?;
                 self.stop_old_topic(old).await?;
             }
             has_values_due |= self.bring_values(old, *new).await?;
@@ -338,12 +353,6 @@ impl Recovery {
         Ok(old)
     }
 
-    /// Gives both topics the names that they have after the move.
-    async fn give_names(&self, new: TopicId, moved: &Move) -> Result<(), Failure> {
-        self.pass_name((moved.old, &moved.after.old), (new, &moved.after.new))
-            .await
-    }
-
     /// Renames two topics, of which the second may take the name of the first.
     async fn pass_name(
         &self,
@@ -393,13 +402,6 @@ impl Recovery {
                 .set_muted(shared.as_ref(), to, choices.is_muted(from))
                 .await?;
         }
-        self.copy_notify_level(from, to).await
-    }
-
-    /// Copies the notification level. It is not synced, so each device copies its own.
-    async fn copy_notify_level(&self, from: TopicId, to: TopicId) -> Result<(), Failure> {
-        let preferences = &self.devices.preferences;
-        let choices = preferences.reader().await?.choices().await?;
         let level = choices.level(from, Visibility::Private);
         if level != choices.level(to, Visibility::Private) {
             preferences.set_notify_level(to, level).await?;

@@ -138,6 +138,12 @@ impl Notices<'_> {
             .is_empty())
     }
 
+    /// Whether `new` has a valid offer to replace `old`.
+    pub(super) async fn is_offered(&self, old: TopicId, new: TopicId) -> Result<bool, StoreError> {
+        let is_meant = |offer: &Offer| offer.old.id == old && offer.new.id == new;
+        Ok(self.has_offer(new).await? && self.list_offers().await?.iter().any(is_meant))
+    }
+
     /// The last notice that this device has written into a topic.
     pub(super) async fn find_own(&self, topic: TopicId) -> Result<Option<SignedEvent>, StoreError> {
         Ok(self

@@ -93,8 +93,7 @@ impl Running {
     ) -> Result<(), Failure> {
         let new = self.stored.find_topic(new).await?.id;
         let old = self.stored.find_topic(old).await?.id;
-        let recovery = self.recovery.clone();
-        apart(async move { recovery.agree_to_move(old, new).await }).await
+        self.recovery.agree_to_move(old, new).await
     }
 
     pub(crate) async fn undo_move(&self, topic: &TopicRef) -> Result<TopicView, Failure> {

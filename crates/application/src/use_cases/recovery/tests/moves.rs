@@ -8,6 +8,7 @@ use crate::{
     engine::reserved_keys::{NOTICE_KEY, OFFER_KEY},
     ports::PreviewSize,
     testing::files::FakePictures,
+    use_cases::devices::tests::FULL,
     views::{EntryView, FileState, MoveState, NotifyLevel, RemadeView},
 };
 
@@ -413,6 +414,103 @@ async fn a_member_who_has_agreed_moves_when_the_offer_arrives() {
     ken.set_connected(mika, true);
     sleep(CATCH_UP_WITHIN).await;
     assert_eq!(ken.id_of("family").await, Some(new));
+}
+
+/// Ken is in Mika's `family` and `club`, and both have been quiet for a while.
+///
+/// Mika writes the offer by hand, so that nothing else reaches Ken with it.
+struct LoneOffer {
+    mika: Device,
+    ken: Device,
+    old: TopicId,
+    new: TopicId,
+}
+
+impl LoneOffer {
+    async fn prepare() -> Self {
+        let mika = Device::first().await;
+        let ken = mika.neighbour().await;
+        for topic in ["family", "club"] {
+            mika.invite(&ken, topic).await;
+        }
+        sleep(OUTAGE).await;
+        Self {
+            old: ken.id_of("family").await.expect("joined"),
+            new: ken.id_of("club").await.expect("joined"),
+            mika,
+            ken,
+        }
+    }
+
+    async fn offer(&self) {
+        let old = EntryValue::Text(self.old.to_string().into());
+        let write = EntryWrite::new(OFFER_KEY.parse().expect("a key"), Some(old));
+        let written = self.mika.client.write_entries(name("club"), vec![write]);
+        written.await.expect("written");
+        sleep(OUTAGE).await;
+    }
+
+    async fn agree(&self) {
+        let agreed = self.ken.client.agree_to_move(name("club"), name("family"));
+        agreed.await.expect("recorded");
+    }
+}
+
+#[rstest]
+#[tokio::test(start_paused = true)]
+async fn an_agreed_move_is_made_whether_the_offer_comes_first_or_last(
+    #[values(true, false)] is_offer_first: bool,
+) {
+    let lone = LoneOffer::prepare().await;
+    if is_offer_first {
+        lone.offer().await;
+    }
+    lone.agree().await;
+    sleep(OUTAGE).await;
+    if !is_offer_first {
+        assert_eq!(lone.ken.id_of("family").await, Some(lone.old));
+        lone.offer().await;
+    }
+    assert_eq!(lone.ken.id_of("family").await, Some(lone.new));
+}
+
+#[rstest]
+#[tokio::test(start_paused = true)]
+async fn an_agreed_move_is_finished_after_a_failure_at_any_write(
+    #[values(0, 1, 2, 3, 4, 5)] writes: usize,
+) {
+    let lone = LoneOffer::prepare().await;
+    let ken = &lone.ken;
+    let named = ken.client.set_topic_nickname(name("family"), Some("Home"));
+    named.await.expect("set");
+    lone.agree().await;
+    ken.profile.book().set_fault_after(writes, FULL);
+    lone.offer().await;
+    ken.profile.book().set_fault(None);
+    sleep(OUTAGE).await;
+    let moved = ken.client.topic(name("family")).await.expect("joined");
+    assert_eq!((moved.id, moved.title.as_deref()), (lone.new, Some("Home")));
+    assert_eq!(ken.id_of("family-old").await, None);
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_agreement_does_not_repeat_a_move_that_was_undone() {
+    let lone = LoneOffer::prepare().await;
+    let ken = &lone.ken;
+    lone.offer().await;
+    // This write starts a pass of `follow_moves`. The next three requests fall into the pause after it.
+    let write = EntryWrite::new(
+        "bins".parse().expect("a key"),
+        Some(EntryValue::Text("monday".into())),
+    );
+    let written = ken.client.write_entries(name("club"), vec![write]);
+    written.await.expect("written");
+    sleep(Duration::from_millis(100)).await;
+    lone.agree().await;
+    ken.client.move_topic(name("family")).await.expect("moved");
+    ken.client.undo_move(name("family")).await.expect("undone");
+    sleep(OUTAGE).await;
+    assert_eq!(ken.id_of("family").await, Some(lone.old));
 }
 
 #[tokio::test(start_paused = true)]
