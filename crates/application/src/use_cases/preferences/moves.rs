@@ -80,26 +80,42 @@ impl MoveList {
 impl Reader<'_> {
     /// The moves that this device has made.
     pub(crate) async fn moves(&self) -> Result<MoveList, Failure> {
-        let mut moves = self.book.record(OWN_MOVES).await?.unwrap_or_default();
-        let own_olds = BTreeSet::from_iter(moves.values().map(|moved| moved.old));
-        // Version 0.4.0 stored only shared moves. Such a move counts if this device has carried it out. Only a
-        // simulation switches the safeguard off.
-        for (new, moved) in self.moves_of_all_devices().await?.0 {
-            if !own_olds.contains(&moved.old)
-                && (self.was_carried_out(new, &moved).await?
-                    || !Safeguard::MoveOnEachDevice.is_on())
-            {
+        let mut moves = match self.book.record(OWN_MOVES).await? {
+            Some(moves) => moves,
+            None => self.moves_of_earlier_version().await?,
+        };
+        // Only a simulation switches the safeguard off.
+        if !Safeguard::MoveOnEachDevice.is_on() {
+            for (new, moved) in self.moves_of_all_devices().await?.0 {
                 moves.entry(new).or_insert(moved);
             }
         }
         Ok(MoveList(moves))
     }
 
-    /// Whether the old topic has stopped on this device, or was recreated here as `new`.
-    async fn was_carried_out(&self, new: TopicId, moved: &Move) -> Result<bool, Failure> {
-        if Stopped::of(&self.book.group_records(moved.old).await?) == Some(Stopped::Moved) {
-            return Ok(true);
+    /// The moves that this device carried out under version 0.4.0, which stored them only as shared entries.
+    async fn moves_of_earlier_version(&self) -> Result<BTreeMap<TopicId, Move>, Failure> {
+        let shared = self.moves_of_all_devices().await?;
+        let mut moves = BTreeMap::new();
+        for (new, moved) in &shared.0 {
+            let records = self.book.group_records(moved.old).await?;
+            let has_stopped = Stopped::of(&records) == Some(Stopped::Moved);
+            if has_stopped || self.was_recreated_here(*new, moved).await? {
+                // Undoing a move starts the old topic again. So if that is still stopped, and no other move explains
+                // it, only another device has undone this one.
+                let holds_here = has_stopped && shared.moved_to(moved.old).is_none();
+                let own = Move {
+                    is_undone: moved.is_undone && !holds_here,
+                    ..moved.clone()
+                };
+                moves.insert(*new, own);
+            }
         }
+        Ok(moves)
+    }
+
+    /// Whether the old topic of a move was recreated on this device as `new`.
+    async fn was_recreated_here(&self, new: TopicId, moved: &Move) -> Result<bool, Failure> {
         let recreations = Record::load(self.book).await?.recreations;
         // If `new` was recreated in turn, the first recreation names the newest topic.
         let recreation = recreations.get(&moved.old);
@@ -126,12 +142,29 @@ impl Reader<'_> {
 }
 
 impl Writer {
+    /// Copies the moves of version 0.4.0 into this device's own record, where no other device can change them.
+    pub(crate) async fn keep_earlier_moves(&self) -> Result<(), Failure> {
+        let book = &self.ports.book;
+        if book.record(OWN_MOVES).await?.is_none() {
+            let earlier = self.reader().await?.moves_of_earlier_version().await?;
+            let copy = |moves: &mut BTreeMap<TopicId, Move>| {
+                // A move that was recorded meanwhile has made the copy already.
+                if moves.is_empty() {
+                    *moves = earlier;
+                }
+            };
+            book.update_record(OWN_MOVES, copy).await?;
+        }
+        Ok(())
+    }
+
     pub(crate) async fn set_move(
         &self,
         shared: Option<&TopicHandle>,
         new: TopicId,
         moved: &Move,
     ) -> Result<(), Failure> {
+        self.keep_earlier_moves().await?;
         let record = |moves: &mut BTreeMap<TopicId, Move>| drop(moves.insert(new, moved.clone()));
         self.ports.book.update_record(OWN_MOVES, record).await?;
         self.notify(Changed::Names);

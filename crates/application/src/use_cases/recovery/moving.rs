@@ -56,6 +56,10 @@ impl Recovery {
         self.engine.notify_on(may_change_moves, changed);
         // An offer counts only once the stored membership logs show that its author is an owner.
         self.engine.notify_on_log_change(changed);
+        // After a failure the moves are still read from the shared entries, and the next start copies them.
+        if let Err(failure) = self.devices.preferences.keep_earlier_moves().await {
+            tracing::info!(why = %failure.in_one_line(), "failed to copy the moves of an earlier version");
+        }
         loop {
             let needs_retry = self.carry_out_moves().await.unwrap_or_else(|failure| {
                 tracing::info!(why = %failure.in_one_line(), "failed to move to a new topic");

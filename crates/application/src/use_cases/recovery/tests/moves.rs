@@ -381,18 +381,62 @@ async fn a_device_only_offers_the_move_that_a_paired_one_has_made() {
     assert_eq!(desktop.id_of("family").await, Some(hers));
 }
 
-#[tokio::test(start_paused = true)]
-async fn a_move_that_an_earlier_version_has_carried_out_still_counts() {
-    let Family { mika, ken, .. } = &after_theft().await;
-    mika.remake().await;
-    ken.follow(mika).await;
-    ken.client.move_topic(name("family")).await.expect("moved");
+/// Starts a device again with only the shared entries of its moves, as version 0.4.0 stored them.
+async fn upgrade(device: Device) -> Device {
+    let hub = device.hub.clone();
+    let link = device.link.clone();
+    let profile = device.stop();
     let forgotten = [("preferences/moves".to_owned(), None)];
-    let book = ken.profile.book();
+    let book = profile.book();
     book.change_records(forgotten.into())
         .await
         .expect("deleted");
+    let device = Device::start(profile, &hub, &link).await;
+    sleep(OUTAGE).await;
+    device
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_move_of_an_earlier_version_still_counts_even_after_the_old_topic_is_erased() {
+    let Family { mika, ken, old, .. } = after_theft().await;
+    mika.remake().await;
+    ken.follow(&mika).await;
+    ken.client.move_topic(name("family")).await.expect("moved");
+    let ken = upgrade(ken).await;
     assert!(ken.texts("family").await.contains(&"the weir".to_owned()));
+
+    let erased = ken.client.erase_topic(name("family-old")).await;
+    erased.expect("erased");
+    let new = ken.client.topic(name("family")).await.expect("joined");
+    let replaces = new.replaces.expect("it names the old topic");
+    assert_eq!((replaces.topic_id, replaces.state), (old, MoveState::Moved));
+}
+
+#[rstest]
+#[tokio::test(start_paused = true)]
+async fn a_move_of_an_earlier_version_is_not_undone_by_another_device(
+    #[values(true, false)] is_upgraded_first: bool,
+) {
+    let Family { mika, ken, old, .. } = &after_theft().await;
+    let mut phone = ken.paired(DeviceKind::Limited).await;
+    mika.remake().await;
+    ken.follow(mika).await;
+    for device in [ken, &phone] {
+        let moved = device.client.move_topic(name("family")).await;
+        moved.expect("moved");
+        sleep(OUTAGE).await;
+    }
+    if is_upgraded_first {
+        phone = upgrade(phone).await;
+    }
+    ken.client.undo_move(name("family")).await.expect("undone");
+    sleep(OUTAGE).await;
+    if !is_upgraded_first {
+        phone = upgrade(phone).await;
+    }
+    assert!(phone.texts("family").await.contains(&"the weir".to_owned()));
+    let back = phone.client.undo_move(name("family")).await;
+    assert_eq!(back.expect("undone").id, *old);
 }
 
 #[tokio::test(start_paused = true)]
