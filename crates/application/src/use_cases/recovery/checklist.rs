@@ -140,6 +140,7 @@ impl Recovery {
                 let Some(mut line) = self.line(record, topics, topic, &facts).await? else {
                     continue;
                 };
+                line.has_shared_secret = topic.own.has_shared_secret;
                 // Tell the user if the topic has a mailbox (relays that store posts for offline devices), because a
                 // thief can read there without meeting a member.
                 if line.is_open() {

@@ -284,6 +284,7 @@ impl Recovery {
                     (None, _) => Cure::AskAdmin,
                 };
                 lines.push(ChecklistLine {
+                    has_shared_secret: own.has_shared_secret,
                     is_left: true,
                     can_end: true,
                     ..ChecklistLine::new(topic.name, topic.id, cure)

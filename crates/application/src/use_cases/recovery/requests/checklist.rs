@@ -47,10 +47,6 @@ impl Running {
         view.checklist = self.recovery.checklist().await?;
         self.add_replacements(&mut view.checklist).await?;
         let list = &mut view.checklist;
-        for line in &mut list.lines {
-            let roster = self.engine.roster(line.topic_id).await?;
-            line.has_shared_secret = roster.is_some_and(|roster| roster.has_shared_secret());
-        }
         if let Some(schedule) = self.backups.as_ref().filter(|_| !list.removed.is_empty()) {
             // After a loss, the last step of the checklist is a backup that has the present keys.
             list.is_backed_up = schedule.backups.has_all_keys().await?;
