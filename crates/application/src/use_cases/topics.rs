@@ -1,10 +1,12 @@
 //! The requests about whole topics.
 //!
-//! `join` and `links` join a public topic, `list` lists the joined ones, `rename` names them, and `leave` leaves and
-//! erases them. `sync` waits for one exchange with the members, and `status` reports on the node and its connections.
+//! `join` and `links` join a public topic, `list` lists the joined ones, and `rename` names them. `leave` leaves a
+//! topic, `unheard` says whether a member knows of that, and `erase` deletes it. `sync` waits for one exchange with the
+//! members, and `status` reports on the node and its connections.
 //! Founding a private topic and accepting an invite are in `members`.
 
 mod clock_dispute;
+mod erase;
 mod join;
 mod leave;
 pub(crate) mod links;
@@ -12,3 +14,4 @@ mod list;
 mod rename;
 mod status;
 mod sync;
+mod unheard;
