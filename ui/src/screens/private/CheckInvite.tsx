@@ -24,17 +24,31 @@ type CheckProps = { ticket: string; claims: TicketPreview; onClose: () => void }
 
 /**
  * The topic from which joining also moves the user. There is none if a member may lack messages of theirs: the
- * question of the move then comes by itself, because it offers to forward them.
+ * question of the move then comes by itself, because it offers to forward them. Undefined until that is known.
  */
-function useOldTopic({ replaces }: TicketPreview): TopicId | null {
-  const old = replaces?.topic_id;
-  const { value } = useRead(old === undefined ? null : ipc.unconfirmed, [old ?? ""]);
+function useOldTopic(ticket: string, claims: TicketPreview): TopicId | null | undefined {
+  // The inviter's notice may arrive while the dialog is open.
+  const hasNotice = useTopics(({ topics }) =>
+    topics.some(({ replaced }) => replaced?.by.pubkey === claims.inviter.pubkey),
+  );
+  const wasKnown = claims.replaces !== undefined;
+  const later = useRead(hasNotice && !wasKnown ? ipc.readInvite : null, [ticket]).value;
+  const old = (later ?? claims).replaces?.topic_id;
+  const { value, error } = useRead(old === undefined ? null : ipc.unconfirmed, [old ?? ""]);
+  if (wasKnown && value === null && error === null) return undefined;
   // Disappearing messages cannot be forwarded.
   const hasNone = value?.every(({ expires_at }) => expires_at !== undefined) === true;
   return old !== undefined && hasNone ? old : null;
 }
 
-export function CheckInvite({ ticket, claims, onClose }: CheckProps) {
+/** Opens once its question is known, so that the checkbox does not jump away from under the pointer. */
+export function CheckInvite(props: CheckProps) {
+  const old = useOldTopic(props.ticket, props.claims);
+  // If the question changes, the key makes the user answer it again.
+  return old === undefined ? null : <Question key={old} {...props} old={old} />;
+}
+
+function Question({ ticket, claims, old, onClose }: CheckProps & { old: TopicId | null }) {
   const t = useText();
   const p = t.private.check;
   const language = useLanguage();
@@ -42,7 +56,6 @@ export function CheckInvite({ ticket, claims, onClose }: CheckProps) {
   const { isBusy, error, ask } = useAsking({ keepsError: true });
   const { inviter, topic } = claims;
   const by = inviter.name === null ? null : isolated(nameOf(inviter));
-  const old = useOldTopic(claims);
   const oldName = isolated(useTopicName(old));
   const owner = isolated(nameOf(inviter));
   const checkedVerb = old === null ? p.join(isolated(topic)) : t.moves.joinAndMove;
@@ -54,9 +67,12 @@ export function CheckInvite({ ticket, claims, onClose }: CheckProps) {
     const { accept, topics } = useTopics.getState();
     const joined = await accept(ticket, inviter);
     if ("code" in joined) return joined;
-    if (old !== null && isCompared) await agreeToMove(joined.id, old);
+    const moves = old !== null && isCompared;
+    if (moves) await agreeToMove(joined.id, old);
     onClose();
-    openAdded(joined, topics.some(({ id }) => id === joined.id) ? joined.name : topic);
+    // The move settles the topic's name, and may have done so already.
+    const hasName = moves || topics.some(({ id }) => id === joined.id);
+    openAdded(joined, hasName ? joined.name : topic);
   };
   return (
     <Dialog

@@ -3,7 +3,7 @@ import { act, fireEvent, screen, waitFor, within } from "@testing-library/react"
 import { expect, it, vi } from "vitest";
 import { compared } from "../../domain/post";
 import * as ipc from "../../ipc";
-import type { TopicView } from "../../ipc/bindings";
+import type { TicketPreview, TopicView } from "../../ipc/bindings";
 import { topicId, type Mock } from "../../ipc/mock";
 import { FAMILY, KEN_TALK } from "../../ipc/mock/family";
 import { mockError } from "../../ipc/mock/errors";
@@ -119,19 +119,22 @@ it("an offer is asked once, in place of a new name, and Enter does not answer it
 const NEW = topicId("boat-share");
 const OFFERED = { topic: FAMILY, topic_id: topicId(FAMILY), state: "offered" } as const;
 
+const CLAIMS = { topic: "boat-share", inviter: KEN, once: true, expires_at: null, words: WORDS };
+const MOVING_CLAIMS = { ...CLAIMS, replaces: { topic: FAMILY, topic_id: topicId(FAMILY) } };
+
+function showInvite(claims: TicketPreview): void {
+  act(() => {
+    useView.getState().setOverlay({ kind: "check-invite", ticket: TICKET, claims });
+  });
+}
+
 /** Opens an invite of Ken, who has recreated the family's topic. */
 async function openNewInvite(answers: Answers = {}) {
   const app = await openFamily();
   change(app.mock, FAMILY, { replaced: REPLACED });
   const unconfirmed = vi.fn(answers["topic.unconfirmed"] ?? (() => []));
   answerWith(app.mock, { ...answers, "topic.unconfirmed": unconfirmed });
-  const claims = { topic: "boat-share", inviter: KEN, once: true, expires_at: null, words: WORDS };
-  act(() => {
-    const replaces = { topic: FAMILY, topic_id: topicId(FAMILY) };
-    useView
-      .getState()
-      .setOverlay({ kind: "check-invite", ticket: TICKET, claims: { ...claims, replaces } });
-  });
+  showInvite(MOVING_CLAIMS);
   await waitFor(() => expect(unconfirmed).toHaveReturned());
   const press = async (name: string | RegExp) => {
     await app.user.click(await screen.findByRole("button", { name }));
@@ -153,6 +156,36 @@ it("an invite of somebody who has recreated a topic asks once, for both steps", 
   expect(useView.getState().overlay).toEqual({ kind: "move", topic: NEW });
 });
 
+it("an invite opens with the question that stays", async () => {
+  await openFamily();
+  showInvite(MOVING_CLAIMS);
+  expect(screen.queryByRole("checkbox")).toBeNull();
+  await screen.findByRole("dialog");
+});
+
+it("a notice that arrives while an invite is open changes the question, and clears its answer", async () => {
+  const { mock, user } = await openFamily();
+  answerWith(mock, { "ticket.preview": () => MOVING_CLAIMS, "topic.unconfirmed": () => [] });
+  showInvite(CLAIMS);
+  await user.click(screen.getByRole("checkbox"));
+  change(mock, FAMILY, { replaced: REPLACED });
+  const heard = await screen.findByRole("checkbox", { name: /five words by voice/ });
+  expect(heard).not.toBeChecked();
+  await user.click(heard);
+  screen.getByRole("button", { name: "Join and move" });
+});
+
+it("a move that is quicker than the dialog leaves no question about the name", async () => {
+  const { mock, user } = await openFamily();
+  answerWith(mock, { "topic.unconfirmed": () => [] });
+  // The topic is joined under another name, and no topic with the wanted name has a notice any more.
+  showInvite({ ...MOVING_CLAIMS, topic: FAMILY });
+  await user.click(await screen.findByRole("checkbox"));
+  await user.click(screen.getByRole("button", { name: "Join and move" }));
+  await waitFor(() => expect(useView.getState().topic).toBe(NEW));
+  expect(useView.getState().overlay).toBeNull();
+});
+
 it("whoever has not heard the words only joins, and is asked about the move", async () => {
   const { mock, press } = await openNewInvite();
   await screen.findByText(/you join it and then move/);
@@ -165,7 +198,7 @@ it("whoever has not heard the words only joins, and is asked about the move", as
 it("the move keeps its own question if there are messages to forward", async () => {
   const message = { id: "a", text: "dinner at six", lacking: [KEN], is_confirmed_by_any: false };
   const { mock, user, press } = await openNewInvite({ "topic.unconfirmed": () => [message] });
-  await user.click(screen.getByRole("checkbox"));
+  await user.click(await screen.findByRole("checkbox"));
   await press(/^Join .boat-share/);
   expect(argsOf(mock, "topic.agree_to_move")).toEqual([]);
 });
