@@ -46,7 +46,7 @@ const OLD_SUFFIX: &str = "-old";
 /// The shortest pause between two passes of `follow_moves`, since every write to an entry of any topic triggers one.
 const PAUSE: Duration = Duration::from_millis(500);
 
-/// The pause after a pass that failed, or that left entries waiting for the new topic to sync. No event signals that sync.
+/// The pause after a pass that failed, or that left entries waiting for the new topic to sync, which no event signals.
 const RETRY: Duration = Duration::from_secs(5);
 
 impl Recovery {

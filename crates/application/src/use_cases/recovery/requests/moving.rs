@@ -125,8 +125,8 @@ impl Stored {
         let topic = named.name;
         let mut offers = self.notices().list_offers().await?;
         offers.retain(|offer| offer.old.id == id || offer.new.id == id);
-        // After two recreations, the topic in the middle is the new topic of one offer and the old topic of a later one. The user
-        // means the later one.
+        // After two recreations, the topic in the middle is the new topic of one offer and the old topic of a later
+        // one. The user means the later one.
         if offers.len() > 1 && offers.iter().any(|offer| offer.old.id == id) {
             offers.retain(|offer| offer.old.id == id);
         }
