@@ -3,6 +3,7 @@ import { connect } from "./ipc";
 import { openEventStream } from "./ipc/browser/events";
 import { isTunnel } from "./ipc/browser/node";
 import { otherNode } from "./ipc/browser/reach";
+import { competeForLead } from "./ipc/browser/tabs";
 import { dropToken, isSignedIn, onTokenOfOtherTab, session } from "./ipc/browser/token";
 import { httpTransport } from "./ipc/browser/transport";
 import { mount, startApp } from "./mount";
@@ -10,6 +11,7 @@ import { BrowserApp } from "./screens/browsers/BrowserApp";
 import { enterBrowser } from "./screens/shell/browser";
 import { watchAbsence } from "./stores/browser/absence";
 import { enterTunnel } from "./stores/browser/anywhere";
+import { showNotices } from "./stores/browser/background";
 import { watchDrops } from "./stores/browser/drops";
 import { keepPosts } from "./stores/browser/kept";
 import { followTaps, watchNotifications } from "./stores/browser/notifications";
@@ -30,7 +32,8 @@ import { useSettings } from "./stores/app/settings";
 const INSTALL_AFTER_MS = 2000;
 
 export function startInBrowser(): void {
-  const events = openEventStream();
+  const events = openEventStream(showNotices);
+  competeForLead();
   connect(httpTransport(events));
   // Before the listener for addresses within the app.
   if (isTunnel) enterTunnel(events.reconnect);

@@ -64,8 +64,8 @@ pub use backups::{
 };
 pub use bookmarks::BookmarkView;
 pub use browsers::{
-    BrowserId, BrowserOffer, BrowserView, BrowsersView, NewcomerView, OfferState, PushForm,
-    PushObservation, PushOutcome, SiteObservation, WebObservation, WebReach,
+    BrowserId, BrowserNotice, BrowserOffer, BrowserView, BrowsersView, NewcomerView, OfferState,
+    PushForm, PushObservation, PushOutcome, SiteObservation, WebObservation, WebReach,
 };
 pub use checklist::{
     ChecklistLine, ChecklistView, Cure, DisputeView, LineState, NamedMember, OpenInvites,

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::{body::Body, extract::State, http::HeaderMap, response::Response};
 use kukuri_application::{
     browsers::RequestKey,
-    catalogue::{causes::Cause, problems::NodeProblem},
+    catalogue::{Language, causes::Cause, problems::NodeProblem},
     client::redact_deleted,
     ports::Crop,
     views::{BrowserId, BrowserView, PushForm},
@@ -84,6 +84,7 @@ commands! {
     "set_photo" SetPhoto { topic: Option<TopicRef>, n: u64, crop: Crop }
     "set_push" SetPush { subscription: Option<PushForm> }
     "sign_out" SignOut {}
+    "take_notices" TakeNotices { language: Language, with_text: bool }
     "test_push" TestPush {}
 }
 
@@ -96,7 +97,7 @@ impl Command {
             PeerCount { topic } | SetPhoto { topic, .. } => topic.as_ref(),
             CheckCause { .. } | Detach { .. } | FindSecret { .. } | FinishFirstStart { .. } => None,
             WaitForDht {} | State {} | Session {} | SetPush { .. } | SignOut {} => None,
-            ConfirmEvents { .. } | TestPush {} => None,
+            ConfirmEvents { .. } | TakeNotices { .. } | TestPush {} => None,
         }
     }
 }
@@ -209,6 +210,10 @@ async fn run(
         }
         Command::SetPush { subscription } => json!(client.set_push(browser, subscription).await?),
         Command::SignOut {} => json!(client.sign_out(browser).await?),
+        Command::TakeNotices {
+            language,
+            with_text,
+        } => json!(client.take_notices(browser, language, with_text).await?),
         Command::TestPush {} => json!(client.test_push(browser).await?),
     })
 }

@@ -196,13 +196,18 @@ pub(crate) async fn stream(
         let site = site.clone();
         let browser = browser.clone();
         async move {
-            let (mut reader, position, attendance) = state?;
+            let (mut reader, position, mut attendance) = state?;
             tokio::select! {
                 biased;
                 () = site.client.signed_out(&browser) => {
                     Some((Event::default().event("signed_out").data("{}"), None))
                 }
                 () = site.stop.cancelled() => None,
+                () = attendance.notice_due() => {
+                    // A page that does not know this event reads it as an empty batch.
+                    let event = Event::default().event("notice").data(json(&NewsBatch::default()));
+                    Some((event, Some((reader, position, attendance))))
+                }
                 next = next_event(&mut reader, position) => {
                     next.map(|(event, position)| (event, Some((reader, position, attendance))))
                 }

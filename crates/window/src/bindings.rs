@@ -20,14 +20,14 @@ use kukuri_application::{
     catalogue::causes::Conclusion,
     ports::Crop,
     views::{
-        AuthorView, AutoBackupView, BackupLacks, BookmarkView, BrowserOffer, BrowserView,
-        BrowsersView, ChecksView, ContactView, DeviceRemovedView, DiscoveryView, EntryView,
-        ExplainView, FileProgress, FileUsage, ForgottenView, FoundView, HeardView, InboxItemView,
-        InviteView, InvitedView, KeyRequestView, LeavePreview, LeftTopicView, LogView, Loss,
-        MembersView, OfferState, OpenedBackupView, OperationResult, OperationView, OwnDevicesView,
-        PairingOffer, PeerView, PersonView, PhotosView, PostView, PresenceView, ProfileView,
-        PushForm, ReceiptsView, RequestView, SentRequestView, SentView, StatusView, TicketPreview,
-        TicketView, TopicPreferences, TopicView, WebReach,
+        AuthorView, AutoBackupView, BackupLacks, BookmarkView, BrowserNotice, BrowserOffer,
+        BrowserView, BrowsersView, ChecksView, ContactView, DeviceRemovedView, DiscoveryView,
+        EntryView, ExplainView, FileProgress, FileUsage, ForgottenView, FoundView, HeardView,
+        InboxItemView, InviteView, InvitedView, KeyRequestView, LeavePreview, LeftTopicView,
+        LogView, Loss, MembersView, OfferState, OpenedBackupView, OperationResult, OperationView,
+        OwnDevicesView, PairingOffer, PeerView, PersonView, PhotosView, PostView, PresenceView,
+        ProfileView, PushForm, ReceiptsView, RequestView, SentRequestView, SentView, StatusView,
+        TicketPreview, TicketView, TopicPreferences, TopicView, WebReach,
     },
 };
 use kukuri_bridge::{
@@ -80,7 +80,7 @@ const COMMANDS: [(&str, &str); 5] = [
 ];
 
 /// The commands that only a browser has: their names, arguments and results.
-const BROWSER_COMMANDS: [(&str, &str, &str); 8] = [
+const BROWSER_COMMANDS: [(&str, &str, &str); 9] = [
     ("confirm_events", "{ last_id: string }", "null"),
     (
         "download",
@@ -92,6 +92,11 @@ const BROWSER_COMMANDS: [(&str, &str, &str); 8] = [
     ("session", "Record<string, never>", "BrowserSession"),
     ("set_push", "{ subscription: PushForm | null }", "null"),
     ("sign_out", "Record<string, never>", "null"),
+    (
+        "take_notices",
+        "{ language: Language; with_text: boolean }",
+        "Array<BrowserNotice>",
+    ),
     ("test_push", "Record<string, never>", "PushOutcome"),
 ];
 
@@ -119,6 +124,7 @@ impl Types {
         types.visit::<BackupsView>();
         types.visit::<BookmarkQuery>();
         types.visit::<BookmarkView>();
+        types.visit::<BrowserNotice>();
         types.visit::<BrowserOffer>();
         types.visit::<BrowserSession>();
         types.visit::<BrowserView>();

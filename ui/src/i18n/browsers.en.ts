@@ -114,6 +114,10 @@ export const browsersEn = {
     textSizeHelp: "For this browser only.",
   },
   push: {
+    background: {
+      label: "Notify me while this page is in the background",
+      help: "The page must stay open. No notification service is involved.",
+    },
     label: "Notify me while this page is closed",
     help: "Messages go through the service of this browser’s maker. It learns when a message came, and cannot read it.",
     failed: "Could not change notifications",

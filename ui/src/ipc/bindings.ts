@@ -194,6 +194,20 @@ export type BookmarkView = {
   post: PostView | null;
 };
 
+/** A notification as a browser shows it. */
+export type BrowserNotice = {
+  /** The heading. */
+  title: string;
+  /** The line below it. */
+  body: string;
+  /** A later notification with the same tag replaces this one. */
+  tag: string;
+  /** The topic of the post, or the one that carried the request. */
+  topic_id: TopicId;
+  /** The post to open; `None` for a request, which is in the inbox. */
+  post: EventId | null;
+};
+
 /** A code that signs in one browser. It is a secret. */
 export type BrowserOffer = {
   /** Its number, for the requests `web.offer` and `web.answer`. */
@@ -250,7 +264,7 @@ export type BrowserView = {
   signed_in_at: string;
   /** When it last made a request, to within minutes. */
   last_used_at: string;
-  /** Whether it shows the page now. */
+  /** Whether its page is in the foreground now. */
   is_online: boolean;
   /** Whether it gets notifications while the page is closed. */
   has_push: boolean;
@@ -4951,6 +4965,7 @@ export type BrowserCommands = {
   session: { args: Record<string, never>; result: BrowserSession };
   set_push: { args: { subscription: PushForm | null }; result: null };
   sign_out: { args: Record<string, never>; result: null };
+  take_notices: { args: { language: Language; with_text: boolean }; result: Array<BrowserNotice> };
   test_push: { args: Record<string, never>; result: PushOutcome };
 };
 

@@ -1,11 +1,10 @@
 // Notifications from the service worker's side: it shows push messages, and takes the taps on them.
+import { showNotice, WITHDRAWN } from "./notice";
 
 /** The cache that holds the last tap until a page takes it. As in stores/browser/notifications.ts. */
 export const TAPPED = "kukuri-tapped";
 
-const ICON = "/icon-192.png";
-/** The tag of the silent notification that stands in for the last one that was withdrawn. */
-const WITHDRAWN = "withdrawn";
+const show = (message, silent) => showNotice(self.registration, message, silent);
 
 export function showNotifications() {
     let turn = Promise.resolve();
@@ -23,22 +22,6 @@ export function showNotifications() {
         event.notification.close();
         event.waitUntil(open(event.notification.data?.hash ?? ""));
     });
-}
-
-async function show({ title, body, tag, topic_id: topic, post }, silent = false) {
-    const hash = post ? `#/topic/${topic}/post/${post}` : topic ? "#/inbox" : "";
-    const options = {
-        body,
-        tag,
-        renotify: !silent,
-        silent,
-        icon: ICON,
-        data: { hash, topic, post },
-    };
-    const standIns = await self.registration.getNotifications({ tag: WITHDRAWN }).catch(() => []);
-    await self.registration.showNotification(title, options);
-    for (const standIn of standIns)
-        if (standIn.tag === WITHDRAWN && tag !== WITHDRAWN) standIn.close();
 }
 
 /**

@@ -29,6 +29,13 @@ export async function storedPosts(node: KukuriNode) {
 export const storedTexts = async (node: KukuriNode) =>
   (await storedPosts(node)).map((post) => post.event.content);
 
+/** Hides or shows a tab. Playwright itself keeps every page visible. */
+export const setHidden = (page: Page, isHidden: boolean) =>
+  page.evaluate((value) => {
+    Object.defineProperty(document, "hidden", { value, configurable: true });
+    document.dispatchEvent(new Event("visibilitychange"));
+  }, isHidden);
+
 /** Waits until the service worker has the app's files, and serves the page. */
 export async function awaitWorker(page: Page): Promise<void> {
   const isServed = () => page.evaluate(() => navigator.serviceWorker.controller !== null);

@@ -1,9 +1,9 @@
-// Notifications while the page is closed: from the switch in the settings to the click.
+// Notifications while the page is in the background or closed: from the switch in the settings to the click.
 import { once } from "node:events";
 import { connect, createServer, type Socket } from "node:net";
 import type { Page, Worker } from "@playwright/test";
 import { expect, freePort, type KukuriNode, OFTEN, test as base } from "./nodes";
-import { awaitWorker, openLobby } from "./page";
+import { awaitWorker, openLobby, setHidden } from "./page";
 import { deliver, PushService } from "./push-service";
 
 const test = base.extend<{ service: PushService }>({
@@ -27,6 +27,12 @@ const shownOn = (page: Page) =>
     const all = await (await navigator.serviceWorker.ready).getNotifications();
     return all.map(({ title, body }) => [title, body]);
   });
+
+/** The notifications' second lines, once the page has shown one. An earlier look might make Chromium drop it. */
+const bodiesShown = async (page: Page) =>
+  (await page.evaluate(() => "hasShown" in window))
+    ? (await shownOn(page)).map(([, body]) => body)
+    : [];
 
 const tap = (worker: Worker) =>
   worker.evaluate(`registration.getNotifications().then(
@@ -98,6 +104,79 @@ test("an answer notifies a closed page, and a click opens it @both", async ({
   await pushSwitch(page).click();
   await expect.poll(() => service.serverKey, OFTEN).toBeNull();
   await expect.poll(() => browserOf(mika), OFTEN).toMatchObject({ has_push: false });
+});
+
+/** Hides a tab, and waits until the node knows that the tab takes notifications. */
+async function leaveForBackground(page: Page): Promise<void> {
+  const isTaking = (body: string | null) => body?.includes("take_notices") === true;
+  const taken = page.waitForResponse((it) => isTaking(it.request().postData()));
+  await page.evaluate(async () => {
+    const registration = await navigator.serviceWorker.ready;
+    const show = registration.showNotification.bind(registration);
+    registration.showNotification = async (...args) => {
+      await show(...args);
+      Object.assign(window, { hasShown: true });
+    };
+  });
+  await setHidden(page, true);
+  await taken;
+}
+
+test("a tab in the background notifies without a push service @both", async ({
+  page,
+  context,
+  nodes,
+  service,
+}) => {
+  await context.grantPermissions(["notifications"]);
+  const [mika, ken] = await nodes.pair();
+  const question = await mika.request("post", { topic: "lobby", text: "Who comes?" });
+  await mika.signIn(page);
+  await awaitWorker(page);
+  await openSettings(page);
+  await page.getByRole("switch", { name: /in the background/ }).click();
+  await page.getByRole("switch", { name: /text/i }).click();
+  await leaveForBackground(page);
+
+  // A public topic notifies only of what is meant for the user.
+  const reply_to = question.event.id;
+  const atKens = () => ken.request("read", { topic: "lobby", limit: 1 });
+  await expect.poll(atKens, OFTEN).toMatchObject({ posts: [{ event: { id: reply_to } }] });
+  await ken.request("post", { topic: "lobby", text: "Nice weather" });
+  const { event } = await ken.request("post", { topic: "lobby", text: "I do", reply_to });
+  await expect(page).toHaveTitle(/^\(1\) /);
+  await expect.poll(() => bodiesShown(page), OFTEN).toEqual(["I do"]);
+  expect(service.serverKey).toBeNull();
+
+  await mika.request("mark_read", { topic: "lobby", up_to: event.id });
+  await expect(page).toHaveTitle("Settings – kukuri");
+  await expect.poll(() => shownOn(page), OFTEN).toEqual([]);
+});
+
+test("a message is pushed only if the tab in the background does not answer", async ({
+  page,
+  nodes,
+  service,
+}) => {
+  const [mika, ken] = await nodes.pair({ "web.push_to_loopback": "true" });
+  await subscribe(page, mika);
+  await expect(page.getByRole("button", { name: "Send a test" })).toBeVisible();
+  await leaveForBackground(page);
+  await ken.request("post", { topic: "lobby", text: "awake" });
+  await expect.poll(() => bodiesShown(page), OFTEN).toEqual(["wrote in lobby"]);
+
+  // Like a phone, this stops the page without telling it, and leaves its stream open.
+  const tools = await page.context().newCDPSession(page);
+  await tools.send("Debugger.enable");
+  await tools.send("Debugger.pause");
+  const { event } = await ken.request("post", { topic: "lobby", text: "frozen" });
+  await expect.poll(() => service.messages(), { ...OFTEN, timeout: 25_000 }).toHaveLength(1);
+  const message: unknown = JSON.parse(service.messages()[0]?.text ?? "");
+  expect(message).toMatchObject({ post: event.id, body: "wrote in lobby" });
+
+  const taken = page.waitForResponse((it) => /take_notices/.test(it.request().postData() ?? ""));
+  await tools.send("Debugger.disable");
+  expect(await (await taken).json()).toEqual({ result: [] });
 });
 
 test("a browser that blocks notifications says so", async ({ page, context, nodes, service }) => {

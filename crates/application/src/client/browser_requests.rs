@@ -16,14 +16,14 @@ use super::{Client, Pending, Request, Way, front_end::FrontEnd, redact_deleted};
 use crate::Code;
 use crate::{
     Failure,
-    catalogue::problems::BrowserProblem,
+    catalogue::{Language, problems::BrowserProblem},
     use_cases::{
         browsers::{Attendance, Browsers, RequestKey, SignInStep},
         context::Local,
         files::FileForm,
         lookup::topics::by_id,
     },
-    views::{BrowserId, PostView, PushForm, PushOutcome},
+    views::{BrowserId, BrowserNotice, PostView, PushForm, PushOutcome},
 };
 
 impl Client {
@@ -91,6 +91,25 @@ impl Client {
         has_seen_all: bool,
     ) -> Pending<'a, ()> {
         Box::pin(async move { self.sessions()?.confirm(browser, has_seen_all).await })
+    }
+
+    /// Takes the notifications that are due for a browser, so that its page shows them and no push repeats them.
+    ///
+    /// From the first call on, [`Attendance::notice_due`] says when to call again.
+    ///
+    /// # Errors
+    /// [`Code::Refused`] if it is signed out.
+    pub fn take_notices<'a>(
+        &'a self,
+        browser: &'a BrowserId,
+        language: Language,
+        with_text: bool,
+    ) -> Pending<'a, Vec<BrowserNotice>> {
+        Box::pin(async move {
+            self.sessions()?
+                .take_notices(browser, language, with_text)
+                .await
+        })
     }
 
     /// Sends a browser a notification now, and returns the answer of its push service.

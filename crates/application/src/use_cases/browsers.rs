@@ -3,7 +3,7 @@
 //! A browser is only a screen of the node, and has no key of the user (ADR 0067). The `web` crate serves its HTTP
 //! requests, and asks this module through `Client` who may do what. A browser signs in with a code (`offers`,
 //! `sign_in`) and then has a session (`sessions`). A request that it repeats is carried out once (`repeats`), and it
-//! gets notifications while its page is closed (`push`, `queue`). `requests` answers the user's front ends.
+//! gets notifications while its page is not in use (`push`, `queue`). `requests` answers the user's front ends.
 //!
 //! This file opens and closes the two ways by which browsers connect. The TCP *port* is open while the configuration
 //! names it, a browser is signed in, or a sign-in code is unused. Browsers and codes that work from anywhere use the
@@ -75,7 +75,7 @@ pub(crate) struct Browsers {
     ///
     /// Signing out takes it too, so that no change is made after a sign-out. It must be taken before `state`.
     changing_mailbox: Mutex<()>,
-    /// Signals each change of the browsers' records or of the sign-in codes.
+    /// Signals each change of the browsers' records or of the sign-in codes, and that a page has taken notifications.
     changes: watch::Sender<()>,
 }
 
@@ -83,7 +83,7 @@ pub(crate) struct Browsers {
 struct State {
     records: Vec<BrowserRecord>,
     sessions: HashMap<BrowserId, Arc<Session>>,
-    /// The push notifications that wait for each browser.
+    /// The notifications that wait for each browser.
     queues: HashMap<BrowserId, PushQueue>,
     /// The sign-in codes.
     offers: Offers,

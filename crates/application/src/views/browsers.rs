@@ -5,7 +5,7 @@
 
 use std::{fmt, net::SocketAddr};
 
-use kukuri_domain::{TopicName, UnixMs};
+use kukuri_domain::{EventId, TopicId, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
 
 use super::{AuthorView, MailboxChangeView, json};
@@ -109,7 +109,7 @@ pub struct BrowserView {
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub last_used_at: UnixMs,
-    /// Whether it shows the page now.
+    /// Whether its page is in the foreground now.
     pub is_online: bool,
     /// Whether it gets notifications while the page is closed.
     pub has_push: bool,
@@ -165,6 +165,22 @@ pub struct BrowsersView {
     /// Whether the certificate is self-signed. A browser on the network warns of it, and then gets no notifications.
     #[serde(default)]
     pub is_self_signed: bool,
+}
+
+/// A notification as a browser shows it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct BrowserNotice {
+    /// The heading.
+    pub title: String,
+    /// The line below it.
+    pub body: String,
+    /// A later notification with the same tag replaces this one.
+    pub tag: String,
+    /// The topic of the post, or the one that carried the request.
+    pub topic_id: TopicId,
+    /// The post to open; `None` for a request, which is in the inbox.
+    pub post: Option<EventId>,
 }
 
 /// A browser's subscription to notifications (RFC 8030).

@@ -5,6 +5,7 @@ import { isUnreachable } from "./errors";
 import { openEventStream } from "./events";
 import { request } from "./http";
 import { isLost, otherNode } from "./reach";
+import { isLeading } from "./tabs";
 import { session, setToken } from "./token";
 
 type Stream = { after: string | undefined; at: number; signal: AbortSignal; write: Write };
@@ -48,7 +49,9 @@ afterAll(() => {
   vi.unstubAllGlobals();
 });
 
-const events = openEventStream();
+vi.spyOn(document, "hasFocus").mockReturnValue(true);
+const takeNotices = vi.fn();
+const events = openEventStream(takeNotices);
 const greet = (id: number) => streams.at(-1)?.write(`id: ${String(id)}\ndata: {"events":[]}\n\n`);
 
 function setHidden(value: boolean): void {
@@ -114,13 +117,27 @@ it("tries more and more slowly, and at once when it is asked to", async () => {
   expect(isLost()).toBe(false);
 });
 
-it("has no stream while the tab is hidden", async () => {
+it("has no stream while the tab is hidden and another one leads", async () => {
   setHidden(true);
   await pass(60_000);
   expect([streams.length, streams[0]?.signal.aborted, isLost()]).toEqual([1, true, false]);
   expect(confirmed).toEqual(["1"]);
   setHidden(false);
   expect(streams.map(({ after }) => after).slice(1)).toEqual(["1"]);
+});
+
+it("keeps the stream of the leading tab, and confirms nothing in the background", async () => {
+  isLeading.setState(true);
+  setHidden(true);
+  await pass(10_000);
+  expect(takeNotices).toHaveBeenCalledTimes(1);
+  await greet(2);
+  await streams[0]?.write('event: notice\ndata: {"events":[]}\n\n');
+  expect(takeNotices).toHaveBeenCalledTimes(2);
+  expect([streams.length, streams[0]?.signal.aborted, confirmed]).toEqual([1, false, ["1"]]);
+  isLeading.setState(false);
+  expect(streams[0]?.signal.aborted).toBe(true);
+  setHidden(false);
 });
 
 it("repeats a write with its id, and gives each write another one", async () => {

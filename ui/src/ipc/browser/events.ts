@@ -1,10 +1,12 @@
-// The node's event stream. It connects again with back-off, and goes on after the last message. The page
-// confirms what it gets; if it is hidden or silent, the node sends push messages instead.
+// The node's event stream. It connects again with back-off, and goes on after the last message. A page in
+// the foreground confirms what it gets, so that the node sends no notification. In the background, the leading tab
+// keeps its stream, and hears there when a notification is due.
 import type { NewsBatch } from "../bindings";
 import { confirmEvents, sessionResultOf } from "./http";
 import { isTunnel } from "./node";
 import { hasArrivedWithin, recordAnswer, recordSilence, reach } from "./reach";
 import { messageParser } from "./sse";
+import { isInForeground, isLeading } from "./tabs";
 import { dropToken, session, sessionHeaders } from "./token";
 import { fetchNode } from "./tunnel";
 
@@ -26,7 +28,8 @@ export type EventStream = {
   reconnect: () => void;
 };
 
-export function openEventStream(): EventStream {
+/** `takeNotices` is called in the background, whenever the node may have notifications for this browser. */
+export function openEventStream(takeNotices: () => void): EventStream {
   const listeners = new Set<(batch: NewsBatch) => void>();
   let lastId: string | null = null;
   let failures = 0;
@@ -41,6 +44,10 @@ export function openEventStream(): EventStream {
     markOpened = resolve;
   });
 
+  const askForNotices = () => {
+    if (isLeading.getState() && !isInForeground()) takeNotices();
+  };
+
   /** Reads until the stream ends. `onPiece` hears of everything that comes, also of comments. */
   const read = async (signal: AbortSignal, onPiece: () => void) => {
     const after: Record<string, string> = lastId === null ? {} : { "Last-Event-ID": lastId };
@@ -52,6 +59,7 @@ export function openEventStream(): EventStream {
     const decoder = new TextDecoder();
     const parse = messageParser();
     let confirmedAt = performance.now();
+    let isFirst = true;
     for (let piece = await pieces.read(); !piece.done; piece = await pieces.read()) {
       if (signal.aborted) return;
       onPiece();
@@ -64,11 +72,14 @@ export function openEventStream(): EventStream {
         failures = 0;
         markOpened();
         for (const listener of listeners) listener(batch);
+        // A notification may also have become due while there was no stream.
+        if (event === "notice" || isFirst) askForNotices();
+        isFirst = false;
       }
       if (failures === 0) recordAnswer();
-      if (lastId !== null && performance.now() - confirmedAt >= CONFIRM_MS) {
+      if (lastId !== null && isInForeground() && performance.now() - confirmedAt >= CONFIRM_MS) {
         confirmedAt = performance.now();
-        confirmEvents(lastId);
+        void confirmEvents(lastId);
       }
     }
   };
@@ -80,9 +91,11 @@ export function openEventStream(): EventStream {
     isOpen = false;
   };
 
+  const mayListen = () => !document.hidden || isLeading.getState();
+
   const connect = async () => {
     close();
-    if (document.hidden || session.getState().token === null) return;
+    if (!mayListen() || session.getState().token === null) return;
     const own = (connection = new AbortController());
     if (failures === 0) missedAt = Date.now();
     let patienceMs = CONNECT_MS;
@@ -111,10 +124,24 @@ export function openEventStream(): EventStream {
   };
 
   const reconnect = () => void connect();
-  document.addEventListener("visibilitychange", () => {
+  let wasInForeground = isInForeground();
+  const followForeground = () => {
+    const hasLeft = wasInForeground && !isInForeground();
+    wasInForeground = isInForeground();
+    if (!hasLeft || connection === null || lastId === null) return;
     // What the page showed last needs no notification.
-    if (document.hidden && connection !== null && lastId !== null) confirmEvents(lastId);
-    reconnect();
+    void confirmEvents(lastId).then(askForNotices);
+  };
+  window.addEventListener("focus", followForeground);
+  window.addEventListener("blur", followForeground);
+  document.addEventListener("visibilitychange", () => {
+    followForeground();
+    // A phone may have cut the stream of a hidden page without a word.
+    if (!document.hidden || !mayListen()) reconnect();
+  });
+  isLeading.subscribe(() => {
+    if (document.hidden) reconnect();
+    else if (isOpen) askForNotices();
   });
   window.addEventListener("online", reconnect);
   session.subscribe(reconnect);

@@ -164,8 +164,8 @@ export function request<K extends Method>(
 }
 
 /** Tells the node that the page is there, and how far it has read. If this is lost, the node sends a push message. */
-export const confirmEvents = (last_id: string): void =>
-  void postJson("/api", { method: "confirm_events", params: { last_id } }, ANSWER_MS);
+export const confirmEvents = (last_id: string): Promise<unknown> =>
+  postJson("/api", { method: "confirm_events", params: { last_id } }, ANSWER_MS);
 
 export const signIn = async (code: string, agent: string) =>
   resultOf(...(await postJson("/api/sign-in", { code, agent }, SIGN_IN_MS))) as SignIn;

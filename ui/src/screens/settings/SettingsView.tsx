@@ -405,7 +405,7 @@ function Notifications() {
           <WhenClosed />
         </>
       )}
-      <TopicNotices isOn={settings.notifications} />
+      <TopicNotices isOn={isBrowser() || settings.notifications} />
     </Group>
   );
 }

@@ -6,6 +6,7 @@ import { useAsking } from "../../components/useAsking";
 import { useRead } from "../../components/useRead";
 import { isolated } from "../../domain/names";
 import { useText } from "../../i18n";
+import { setNotifiesInBackground, useNotifiesInBackground } from "../../stores/browser/background";
 import { setKeepsPosts, useKeepsPosts } from "../../stores/browser/kept";
 import { pushHindrance, setPush } from "../../stores/browser/push";
 import { loadSession, useSession } from "../../stores/browser/session";
@@ -43,11 +44,21 @@ export function ThisBrowser() {
 export function Push() {
   const t = useText().browsers.push;
   const isOn = useSettings((store) => store.settings.notifications);
+  // With push messages on, a page that still runs shows them itself.
+  const isOnInBackground = useNotifiesInBackground() || isOn;
+  const background = useAsking();
   const { isBusy, error, ask } = useAsking();
   // The user may have refused just now.
-  const { value: hindrance } = useRead(pushHindrance, [], [isBusy]);
+  const { value: hindrance } = useRead(pushHindrance, [], [isBusy, background.isBusy]);
   return (
     <>
+      <Switch
+        {...t.background}
+        isOn={background.isBusy ? !isOnInBackground : isOnInBackground}
+        isDisabled={isOn || (hindrance !== null && !isOnInBackground)}
+        onChange={(wanted) => void background.ask(() => setNotifiesInBackground(wanted))}
+      />
+      {background.error === null ? null : <ErrorNotice error={background.error} title={t.failed} />}
       <Switch
         label={t.label}
         help={t.help}
@@ -61,7 +72,7 @@ export function Push() {
         </div>
       )}
       {error === null ? null : <ErrorNotice error={error} title={t.failed} />}
-      {isOn ? <NotificationText /> : null}
+      {isOnInBackground ? <NotificationText /> : null}
       {isOn ? <PushTest /> : null}
     </>
   );

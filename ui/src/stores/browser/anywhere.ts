@@ -5,6 +5,7 @@ import { inviteInFragment } from "../../domain/invite-link";
 import { fragmentOf, parseLink, type SignInLink } from "../../domain/sign-in-link";
 import { tunnelNode } from "../../ipc/browser/node";
 import { changeSettings } from "../../ipc/browser/settings";
+import { isLeading } from "../../ipc/browser/tabs";
 import { dropToken, isSignedIn, keptToken } from "../../ipc/browser/token";
 import { askWorker, tunnelFailure } from "../../ipc/browser/tunnel";
 import { useLink } from "../app/link";
@@ -85,9 +86,10 @@ export function enterTunnel(reconnect: () => void): void {
 
 /** Also finds out whether another tab has signed in to another node, and then shows that one. */
 async function keepAlive(): Promise<void> {
-  if (document.hidden) return;
+  if (document.hidden && !isLeading.getState()) return;
   const state = await askWorker("GET");
-  if (state?.isSignedIn === true && state.node !== tunnelNode) location.reload();
+  const hasOtherNode = state?.isSignedIn === true && state.node !== tunnelNode;
+  if (hasOtherNode && !document.hidden) location.reload();
 }
 
 export async function offerLink(link: SignInLink): Promise<void> {

@@ -3,6 +3,7 @@
 import { paced } from "../../domain/pace";
 import * as ipc from "../../ipc";
 import { request } from "../../ipc/browser/http";
+import { WITHDRAWN } from "../../worker/notice";
 
 /** As in worker/notifications.js. */
 const TAPPED = "kukuri-tapped";
@@ -59,7 +60,7 @@ async function shownNotifications(): Promise<Notification[]> {
 async function closeOutdated(): Promise<void> {
   for (const shown of await shownNotifications()) {
     const { topic, post } = (shown.data ?? {}) as { topic?: string; post?: string | null };
-    if (shown.tag === "withdrawn") shown.close();
+    if (shown.tag === WITHDRAWN) shown.close();
     if (topic === undefined || post == null) continue;
     // Without an answer it stays until the next look.
     if (!(await request("notifies", { topic, post }).catch(() => true))) shown.close();

@@ -1,8 +1,11 @@
-//! Sends Web Push notifications to browsers whose page is closed or has stopped answering.
+//! Notifies browsers: through their page while it runs in the background, and by Web Push when it is closed or has
+//! stopped answering.
 //!
 //! It follows the same alerts as the desktop app, so the same messages notify. Each browser has a `queue` that decides
-//! when a notification is due. The message is encrypted for the browser and handed to its push service, and the page's
-//! service worker shows it.
+//! when a notification is due. A push message is encrypted for the browser and handed to its push service, and the
+//! page's service worker shows it.
+
+use std::time::Duration;
 
 use futures_util::{
     StreamExt as _,
@@ -10,7 +13,7 @@ use futures_util::{
     stream::BoxStream,
 };
 use serde_json::{Value, json};
-use tokio::time::{Instant, sleep_until};
+use tokio::time::{Instant, sleep, sleep_until};
 
 use super::{Browsers, State, queue::PushQueue, signed_in};
 use crate::{
@@ -20,11 +23,16 @@ use crate::{
         browsers::{PushError, PushService},
         notices::{NoticeText, Subject},
     },
-    views::{Alert, BrowserId, Notice, PushForm, PushObservation, PushOutcome, Withdrawal},
+    views::{
+        Alert, BrowserId, BrowserNotice, Notice, PushForm, PushObservation, PushOutcome, Withdrawal,
+    },
 };
 
 /// Messages are padded to a multiple of this, so that their size tells the push service little.
 const PADDING_BYTES: usize = 512;
+
+/// The pause before the alerts are followed again after a failure.
+const FOLLOW_AGAIN_AFTER: Duration = Duration::from_secs(10);
 
 /// A future that subscribes to the node's alerts when it is awaited.
 pub(super) type PendingAlerts = BoxFuture<'static, Result<BoxStream<'static, Alert>, Failure>>;
@@ -39,11 +47,26 @@ impl State {
         Vec::from_iter(of.filter_map(|record| Some((record.id.clone(), record.push.clone()?))))
     }
 
-    /// Returns the earliest time at which any browser's notification is due.
+    /// Returns the browsers that get notifications, by push or through their page.
+    fn recipients(&self) -> Vec<BrowserId> {
+        let is_taken_by_page =
+            |id: &BrowserId| self.queues.get(id).is_some_and(PushQueue::is_taken_by_page);
+        signed_in(&self.records)
+            .filter(|record| record.push.is_some() || is_taken_by_page(&record.id))
+            .map(|record| record.id.clone())
+            .collect()
+    }
+
+    /// Returns the earliest time at which any browser's push or announcement is due.
     fn next_due(&self) -> Option<Instant> {
         let subscribed = self.records.iter().filter(|record| record.push.is_some());
         let due = |id: &BrowserId| self.queues.get(id)?.next_due(self.has_stream(id));
-        subscribed.filter_map(|record| due(&record.id)).min()
+        let pushes = subscribed.filter_map(|record| due(&record.id));
+        let announcements = self
+            .queues
+            .values()
+            .filter_map(PushQueue::next_announcement);
+        pushes.chain(announcements).min()
     }
 }
 
@@ -98,6 +121,23 @@ impl Browsers {
         Ok(())
     }
 
+    /// Gives a page in the background the notifications that are due, and announces later ones to it.
+    pub(crate) async fn take_notices(
+        &self,
+        browser: &BrowserId,
+        language: Language,
+        with_text: bool,
+    ) -> Result<Vec<BrowserNotice>, Failure> {
+        let mut state = self.state().await?;
+        state.record(browser)?;
+        let due = state.queue(browser).take_for_page(Instant::now());
+        self.changes.send_replace(());
+        Ok(due
+            .iter()
+            .map(|notice| browser_notice(notice, language, with_text))
+            .collect())
+    }
+
     /// Sends a notification at once, also while the page is open.
     pub(crate) async fn test_push(&self, browser: &BrowserId) -> Result<PushOutcome, Failure> {
         let to = self.state().await?.record(browser)?.push.clone();
@@ -122,42 +162,44 @@ impl Browsers {
         })
     }
 
-    /// Follows the node's alerts while any browser has a subscription. Without one this costs nothing.
+    /// Follows the node's alerts while any browser gets notifications. Without one this costs nothing.
     pub(super) async fn send_notices(&self, subscribe: impl Fn() -> PendingAlerts) {
         loop {
-            self.until_subscribed(true).await;
+            self.until_has_recipients(true).await;
             let follow = async {
                 if let Err(failure) = self.follow_alerts(subscribe()).await {
                     tracing::warn!(why = %failure.in_one_line(), "failed to follow alerts for browsers");
                 }
-                // Do not retry at once. This starts again after all subscriptions have ended and a new one is made.
-                std::future::pending().await
+                sleep(FOLLOW_AGAIN_AFTER).await;
             };
             tokio::select! {
                 () = follow => {}
-                () = self.until_subscribed(false) => {}
+                () = self.until_has_recipients(false) => {}
             }
         }
     }
 
-    /// Waits until some browser has a push subscription if `is_wanted` is true, and until none has if it is false.
-    async fn until_subscribed(&self, is_wanted: bool) {
+    /// Waits until some browser gets notifications if `is_wanted` is true, and until none does if it is false.
+    async fn until_has_recipients(&self, is_wanted: bool) {
         let mut changes = self.changes.subscribe();
         loop {
-            let is_subscribed = {
+            let has_recipients = {
                 let state = self.state.lock().await;
-                let mut records = state.iter().flat_map(|state| &state.records);
-                self.listener().is_ok() && records.any(|record| record.push.is_some())
+                self.listener().is_ok()
+                    && state
+                        .as_ref()
+                        .is_some_and(|state| !state.recipients().is_empty())
             };
-            if is_subscribed == is_wanted || changes.changed().await.is_err() {
+            if has_recipients == is_wanted || changes.changed().await.is_err() {
                 return;
             }
         }
     }
 
-    /// Queues each alert for the subscribed browsers, and sends the notifications as they become due.
+    /// Queues each alert for the recipients, and announces or pushes the notifications as they become due.
     async fn follow_alerts(&self, alerts: PendingAlerts) -> Result<(), Failure> {
         let mut alerts = alerts.await?;
+        let mut changes = self.changes.subscribe();
         let mut unread = 0;
         loop {
             // A page's heartbeat can only postpone a notification, so it need not wake this loop.
@@ -180,19 +222,23 @@ impl Browsers {
                     None => return Ok(()),
                 },
                 () = sleep_until(due.unwrap_or_else(Instant::now)), if due.is_some() => {
+                    self.each_queue(|it| it.announce(Instant::now())).await?;
                     let all = self.state().await?.subscriptions();
                     let sends = all.iter().map(|(browser, to)| self.send_due(browser, to, unread));
                     for sent in join_all(sends).await {
                         sent?;
                     }
                 }
+                // A page has taken notifications, which may bring the next one forward. The sender lives as long as
+                // `self`.
+                _ = changes.changed() => {}
             }
         }
     }
 
     async fn each_queue(&self, change: impl Fn(&mut PushQueue)) -> Result<(), Failure> {
         let mut state = self.state().await?;
-        for (browser, _) in state.subscriptions() {
+        for browser in state.recipients() {
             change(state.queue(&browser));
         }
         Ok(())
@@ -234,9 +280,12 @@ impl Browsers {
     async fn withdraw(&self, withdrawal: &Withdrawal, unread: u64) -> Result<(), Failure> {
         let mut showing = Vec::new();
         let mut state = self.state().await?;
-        for (browser, to) in state.subscriptions() {
-            let shown = state.queue(&browser).withdraw(withdrawal);
-            if let Some(post) = shown.filter(|_| to.can_withdraw && !state.is_online(&browser)) {
+        for browser in state.recipients() {
+            if let Some(post) = state.queue(&browser).withdraw(withdrawal)
+                && let Some(to) = state.record(&browser)?.push.clone()
+                && to.can_withdraw
+                && !state.is_online(&browser)
+            {
                 showing.push((browser, to, post));
             }
         }
@@ -311,19 +360,24 @@ impl Browsers {
     }
 }
 
-/// Builds the JSON that the service worker shows as a notification. A later one with the same tag replaces it.
+/// Builds the push message that the service worker shows as a notification.
 fn message(notice: &Notice, unread: u64, to: &PushForm) -> Value {
-    let text = NoticeText::of(notice, to.language, to.with_text);
+    let mut message = json!(browser_notice(notice, to.language, to.with_text));
+    message["unread"] = json!(unread);
+    message
+}
+
+fn browser_notice(notice: &Notice, language: Language, with_text: bool) -> BrowserNotice {
+    let text = NoticeText::of(notice, language, with_text);
     let tag = match Subject::of(notice) {
         Subject::Posts(topic) => topic.to_string(),
         Subject::Requests => "requests".to_owned(),
     };
-    json!({
-        "title": text.summary,
-        "body": text.body,
-        "tag": tag,
-        "topic_id": notice.topic_id,
-        "post": notice.post,
-        "unread": unread,
-    })
+    BrowserNotice {
+        title: text.summary,
+        body: text.body,
+        tag,
+        topic_id: notice.topic_id,
+        post: notice.post,
+    }
 }

@@ -1,14 +1,18 @@
-//! The push notifications that wait for one browser, and when they are due. `push` sends them.
+//! The notifications that wait for one browser, and when they are due. `push` sends them.
 //!
-//! A browser whose page is open needs no push. But an open event stream does not prove that the page is open, because a
-//! proxy keeps the socket for minutes after the phone has gone. So the page sends a regular heartbeat, or
+//! A browser whose page is in use needs no push. But an open event stream does not prove that the page is open, because
+//! a proxy keeps the socket for minutes after the phone has gone. So the page sends a regular heartbeat, or
 //! *confirmation*. A notification is held back only while there is both a stream and a recent confirmation. It is
 //! dropped when the page reports that it has received all of the node's events.
+//!
+//! A page in the background sends no confirmations, and may show the notifications itself. The queue *announces* a due
+//! one on the event stream, and the page takes it. If the page does not answer, as on a phone that has frozen it, the
+//! notification is pushed. It leaves the queue by only one of these two ways, so it never shows twice (ADR 0109).
 
 use std::{collections::BTreeMap, time::Duration};
 
 use kukuri_domain::{EventId, TopicId};
-use tokio::time::Instant;
+use tokio::{sync::watch, time::Instant};
 
 use crate::{
     use_cases::notices::{Pacer, Subject},
@@ -17,6 +21,9 @@ use crate::{
 
 /// How long a confirmation lasts. The page confirms every 10 s.
 const SILENCE_MAX: Duration = Duration::from_secs(30);
+
+/// How long a push waits for a page in the background to answer an announcement.
+const ANSWER_WITHIN: Duration = Duration::from_secs(5);
 
 /// The pause after the first failure. It doubles with each further one.
 const RETRY_AFTER_MIN: Duration = Duration::from_secs(10);
@@ -45,6 +52,13 @@ pub(super) struct PushQueue {
     retry: Option<(u32, Instant)>,
     /// The post of each topic whose notification the browser may still show.
     shown: BTreeMap<TopicId, EventId>,
+    /// Whether the page has ever come to take notifications. Only then are they announced.
+    is_taken_by_page: bool,
+    /// Whether the waiting notifications have been announced since they last changed.
+    is_announced: bool,
+    /// The time of the first announcement that the page has not answered.
+    unanswered_since: Option<Instant>,
+    announcements: watch::Sender<()>,
 }
 
 impl PushQueue {
@@ -71,11 +85,50 @@ impl PushQueue {
 
     pub(super) fn add(&mut self, notice: Notice, now: Instant) {
         self.waiting.push(notice, now);
+        self.is_announced = false;
     }
 
     /// Drops the waiting notifications, because the user has seen their posts.
     pub(super) fn clear(&mut self) {
         self.waiting = Pacer::default();
+        self.unanswered_since = None;
+    }
+
+    pub(super) fn is_taken_by_page(&self) -> bool {
+        self.is_taken_by_page
+    }
+
+    /// Returns a receiver that changes with each announcement.
+    pub(super) fn announcements(&self) -> watch::Receiver<()> {
+        self.announcements.subscribe()
+    }
+
+    /// Returns when the page should next be told that a notification is due.
+    pub(super) fn next_announcement(&self) -> Option<Instant> {
+        let due = self.waiting.next_due();
+        due.filter(|_| self.is_taken_by_page && !self.is_announced)
+    }
+
+    /// Tells the browser's event streams if a notification has become due.
+    pub(super) fn announce(&mut self, now: Instant) {
+        if self.next_announcement().is_some_and(|due| due <= now) {
+            self.is_announced = true;
+            self.unanswered_since.get_or_insert(now);
+            self.announcements.send_replace(());
+        }
+    }
+
+    /// Removes and returns the due notifications for a page in the background. Its last confirmation no longer counts.
+    pub(super) fn take_for_page(&mut self, now: Instant) -> Vec<Notice> {
+        self.is_taken_by_page = true;
+        self.is_announced = false;
+        self.unanswered_since = None;
+        self.confirmed_at = None;
+        let due = self.waiting.take_due(now);
+        for notice in &due {
+            self.waiting.pause(Subject::of(notice), now);
+        }
+        due
     }
 
     /// Drops or replaces a waiting notification whose post was deleted or read.
@@ -98,11 +151,14 @@ impl PushQueue {
         }
     }
 
-    /// Returns when the next notification is due: not while the page counts as open, nor before a pending retry.
+    /// Returns when the next push is due: not while the page counts as open or may still answer an announcement, nor
+    /// before a pending retry.
     pub(super) fn next_due(&self, has_stream: bool) -> Option<Instant> {
-        let held = self.confirmed_until().filter(|_| has_stream);
-        let paused = self.retry.map(|(_, at)| at);
         let due = self.waiting.next_due()?;
+        let answer_by = self.unanswered_since.unwrap_or(due) + ANSWER_WITHIN;
+        let answer_by = self.is_taken_by_page.then_some(answer_by);
+        let held = self.confirmed_until().max(answer_by).filter(|_| has_stream);
+        let paused = self.retry.map(|(_, at)| at);
         Some(held.max(paused).map_or(due, |until| until.max(due)))
     }
 
@@ -117,6 +173,7 @@ impl PushQueue {
     /// Records that the push service has accepted a notification (`is_taken`), or has refused it for good.
     pub(super) fn settle(&mut self, notice: &Notice, is_taken: bool, now: Instant) {
         self.retry = None;
+        self.is_announced = false;
         self.waiting.pause(Subject::of(notice), now);
         if let Some(post) = notice.post.filter(|_| is_taken) {
             self.shown.insert(notice.topic_id, post);

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use kukuri_domain::{EventId, TopicId, UnixMs};
 use tokio::{
-    sync::{OwnedSemaphorePermit, Semaphore},
+    sync::{OwnedSemaphorePermit, Semaphore, watch},
     time::Instant,
 };
 use tokio_util::sync::CancellationToken;
@@ -22,7 +22,7 @@ use crate::{
 
 pub(super) const BROWSERS_MAX: usize = 32;
 
-/// The most event streams that one browser may have open. Each visible window needs one.
+/// The most event streams that one browser may have open. Each visible window needs one, and one hidden tab.
 pub(super) const STREAMS_MAX: usize = 8;
 
 const NAME_CHARS_MAX: usize = 64;
@@ -72,6 +72,17 @@ impl Default for Session {
 #[derive(Debug)]
 pub struct Attendance {
     _stream: OwnedSemaphorePermit,
+    announcements: watch::Receiver<()>,
+}
+
+impl Attendance {
+    /// Waits until a notification is due that the page should take. Cancel-safe.
+    pub async fn notice_due(&mut self) {
+        if self.announcements.changed().await.is_err() {
+            // The browser is signed out, and gets no more notifications.
+            std::future::pending::<()>().await;
+        }
+    }
 }
 
 impl State {
@@ -158,7 +169,11 @@ impl Browsers {
         let full = |_| BrowserProblem::TooManyStreams { limit: STREAMS_MAX };
         let _stream = stream.try_acquire_owned().map_err(full)?;
         self.confirm(browser, false).await?;
-        Ok(Attendance { _stream })
+        let announcements = self.state().await?.queue(browser).announcements();
+        Ok(Attendance {
+            _stream,
+            announcements,
+        })
     }
 
     /// Waits until the browser is signed out. Returns at once if it is not signed in.

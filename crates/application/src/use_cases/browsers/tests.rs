@@ -3,7 +3,7 @@
 
 mod mailboxes;
 
-use std::sync::atomic::Ordering;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use futures_util::FutureExt as _;
 use kukuri_domain::{TopicName, TopicRef};
@@ -17,6 +17,7 @@ use super::{
 };
 use crate::{
     Client, Code,
+    catalogue::Language,
     client::{ReadQuery, Request},
     testing::{
         browsers::{FakeListener, FakePush, MemoryBrowsers, contract, subscription},
@@ -123,6 +124,13 @@ impl Home {
         self.client.set_push(&phone, form).await.expect("set");
         sleep(MINUTE).await;
         phone
+    }
+
+    /// Takes a browser's due notifications as its page does, and returns their second lines.
+    async fn take_bodies(&self, browser: &BrowserId) -> Vec<String> {
+        let taken = self.client.take_notices(browser, Language::English, true);
+        let taken = taken.await.expect("signed in");
+        taken.into_iter().map(|notice| notice.body).collect()
     }
 
     async fn post_count(&self) -> usize {
@@ -591,6 +599,91 @@ async fn a_silent_page_is_sent_what_it_has_not_seen() {
     ken.client.post(&topic, "at seven").await.expect("posted");
     sleep(5 * SECOND).await;
     assert_eq!(home.push.sent().len(), 2);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_page_in_the_background_takes_its_notifications_without_a_subscription() {
+    let home = Home::start().await;
+    let (ken, topic) = home.with_ken().await;
+    let (tab, _) = home.sign_in().await;
+    let mut stream = home.client.attend(&tab).await.expect("a stream");
+    assert!(home.take_bodies(&tab).await.is_empty());
+    sleep(MINUTE).await;
+    // The second one waits for the pace of its topic, and is announced when it is due.
+    for text in ["at six", "at seven"] {
+        ken.client.post(&topic, text).await.expect("posted");
+        let announced = tokio::time::timeout(10 * SECOND, stream.notice_due());
+        announced.await.expect("announced");
+        assert_eq!(home.take_bodies(&tab).await, [text]);
+        assert!(home.take_bodies(&tab).await.is_empty());
+    }
+
+    let posted = ken.client.post(&topic, "oops").await.expect("posted");
+    sleep(MINUTE).await;
+    let deleted = ken.client.delete(&topic, posted.event.id()).await;
+    deleted.expect("deleted");
+    sleep(MINUTE).await;
+    assert!(home.take_bodies(&tab).await.is_empty());
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_notification_is_pushed_only_if_the_page_does_not_take_it() {
+    let home = Home::start().await;
+    let (ken, topic) = home.with_ken().await;
+    let phone = home.subscribed().await;
+    let mut stream = home.client.attend(&phone).await.expect("a stream");
+    assert!(home.take_bodies(&phone).await.is_empty());
+    ken.client.post(&topic, "awake").await.expect("posted");
+    let announced = tokio::time::timeout(10 * SECOND, stream.notice_due());
+    announced.await.expect("announced");
+    sleep(SECOND).await;
+    assert_eq!(home.take_bodies(&phone).await, ["awake"]);
+    sleep(10 * SECOND).await;
+    assert_eq!(home.push.sent().len(), 0);
+
+    // The page is frozen. Further posts must not put the push off.
+    for _ in 0..4 {
+        ken.client.post(&topic, "frozen").await.expect("posted");
+        sleep(2 * SECOND).await;
+    }
+    assert_eq!(home.push.sent().len(), 1);
+    sleep(MINUTE).await;
+    assert!(home.take_bodies(&phone).await.is_empty());
+}
+
+#[tokio::test(start_paused = true)]
+async fn notifications_go_on_after_a_failure_to_follow_the_alerts() {
+    let home = Home::start().await;
+    let (ken, topic) = home.with_ken().await;
+    home.subscribed().await;
+    // A second service for the same browsers, whose first subscription to the alerts fails.
+    let push = Arc::<FakePush>::default();
+    let services = BrowserServices {
+        store: home.store.clone(),
+        listener: Some(Arc::<FakeListener>::default()),
+        push: Some(push.clone()),
+    };
+    let browsers = Browsers::new(services, home.profile.clock.clone());
+    browsers.serve().await.expect("it serves");
+    let has_failed = AtomicBool::new(false);
+    let subscribe = || -> PendingAlerts {
+        let client = home.client.clone();
+        if has_failed.swap(true, Ordering::Relaxed) {
+            Box::pin(async move { Ok(client.alerts().await?.0) })
+        } else {
+            Box::pin(async { Err(BrowserProblem::NoLastingNode.into()) })
+        }
+    };
+    let post_later = async {
+        sleep(MINUTE).await;
+        ken.client.post(&topic, "at six").await.expect("posted");
+        sleep(MINUTE).await;
+    };
+    tokio::select! {
+        () = browsers.send_notices(subscribe) => {}
+        () = post_later => {}
+    }
+    assert_eq!(push.sent().len(), 1);
 }
 
 #[tokio::test(start_paused = true)]
