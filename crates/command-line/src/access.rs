@@ -111,9 +111,9 @@ fn suggest_topics(topics: &[TopicName]) {
     };
     let names: Vec<String> = topics.iter().map(|name| format!("#{name}")).collect();
     aside(&say!(
-        "Topics to begin with: {topics}. They are open to all: anybody can write there,\n\
+        "Public topics to begin with: {topics}. They are open to all: anybody can write there,\n\
          and nothing there is official. To join one: kukuri join {first}",
-        "はじめに参加できるトピック: {topics}。誰でも書き込める場所で、公式の情報ではありません。\n\
+        "はじめに参加できる公開トピック: {topics}。誰でも書き込める場所で、公式の情報ではありません。\n\
          参加するには: kukuri join {first}",
         topics = names.join(", "),
         first = argument(first)

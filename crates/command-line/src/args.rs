@@ -32,13 +32,13 @@ const EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "Examples:\n\
          \x20 kukuri demo                          # three nodes on this machine find each other and talk\n\
-         \x20 kukuri join lobby                    # chat in the topic #lobby\n\
+         \x20 kukuri join lobby                    # chat in the public topic #lobby\n\
          \x20 echo hello | kukuri join lobby       # send a line and end\n\
          \x20 kukuri --profile work join team      # as another person, with another database\n\
          \x20 kukuri post --help                   # the options and examples of a command",
         "例:\n\
          \x20 kukuri demo                          # このマシンの三つのノードが互いを見つけて話す\n\
-         \x20 kukuri join lobby                    # トピック #lobby でチャットする\n\
+         \x20 kukuri join lobby                    # 公開トピック #lobby でチャットする\n\
          \x20 echo hello | kukuri join lobby       # 一行を送信して終わる\n\
          \x20 kukuri --profile work join team      # 別の人として、別のデータベースで参加する\n\
          \x20 kukuri post --help                   # コマンドのオプションと例を表示する",

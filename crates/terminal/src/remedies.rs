@@ -239,8 +239,8 @@ fn key(remedy: &KeyRemedy) -> Spelling {
     use KeyRemedy::*;
     match remedy {
         MakeIdentity => Instead(
-            "join a topic to create an account (kukuri join lobby), or import your own key (kukuri identity import)",
-            "トピックに参加してアカウントを作るか（kukuri join lobby）、お持ちの鍵を取り込んでください（kukuri identity import）",
+            "join a public topic to create an account (kukuri join lobby), or import your own key (kukuri identity import)",
+            "公開トピックに参加してアカウントを作るか（kukuri join lobby）、お持ちの鍵を取り込んでください（kukuri identity import）",
         ),
         RestoreVault | LogInToKeyring => OTHER_PROFILE,
         GivePassphraseFile => Append(
@@ -409,7 +409,9 @@ fn moves(remedy: &MoveRemedy) -> Spelling {
 fn topic(remedy: &TopicRemedy) -> Spelling {
     use TopicRemedy::*;
     match remedy {
-        JoinTopic { topic } => Run(format!("topic join {}", argument(topic))),
+        JoinTopic { topic } | UseSimilarTopic { topic, .. } => {
+            Run(format!("topic join {}", argument(topic)))
+        }
         ReturnAsOwner { topic } => Run(format!("topic owner {} --return", argument(topic))),
         CopyWholeLink => Plain,
         MakeSharedSecret => Append(
@@ -422,8 +424,8 @@ fn topic(remedy: &TopicRemedy) -> Spelling {
         ListTopicIds => run("topic list --json"),
         CreatePrivateTopic | CreateAnotherTopic | CreateTopicAlone => run("topic create NAME"),
         NameTopic => Append(
-            ", for example: kukuri join lobby",
-            "。例: kukuri join lobby",
+            ", such as the public topic lobby: kukuri join lobby",
+            "。公開トピックの例: kukuri join lobby",
         ),
         AskToComeBack => Instead(
             "see your topics: kukuri topic list; to come back, ask for an invite: kukuri topic accept",
@@ -450,7 +452,7 @@ mod tests {
         let topic = "kukuri topic".parse().expect("a name");
         assert_eq!(
             hint(&TopicRemedy::JoinTopic { topic }.into(), &flags).en,
-            r#"join it first: kukuri --profile work topic join "kukuri topic""#
+            r#"if you mean the public topic, which anybody can read, join it first: kukuri --profile work topic join "kukuri topic""#
         );
         assert_eq!(
             hint(&PairingRemedy::MakeTicketOnHost.into(), &flags).en,
@@ -474,8 +476,16 @@ mod tests {
             assert_eq!(format!("#{name}").parse().ok(), Some(topic.clone()));
             let hint = hint(&TopicRemedy::JoinTopic { topic }.into(), ProfileFlags::NONE);
             let command = format!("kukuri topic join {argument}");
-            assert_eq!(hint.en, format!("join it first: {command}"));
-            assert_eq!(hint.ja, format!("先に参加してください: {command}"));
+            assert_eq!(
+                hint.en,
+                format!(
+                    "if you mean the public topic, which anybody can read, join it first: {command}"
+                )
+            );
+            assert_eq!(
+                hint.ja,
+                format!("誰でも読める公開トピックのことなら、先に参加してください: {command}")
+            );
         }
     }
 }

@@ -100,7 +100,10 @@ fn slow_topics_are_joined_listed_shown_and_left() {
         assert_eq!(scene.json(&["topic", "leave", "lobby"])["left"], true);
         let error = scene.error(&["topic", "show", "lobby"], 8);
         assert_eq!(error["code"], "not_joined");
-        assert_eq!(error["hint"], "join it first: kukuri topic join lobby");
+        assert_eq!(
+            error["hint"],
+            "if you mean the public topic, which anybody can read, join it first: kukuri topic join lobby"
+        );
         let listed = scene.json(&["topic", "list"]);
         assert_eq!(listed["topics"].as_array().map(Vec::len), Some(1));
     }

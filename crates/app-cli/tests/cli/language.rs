@@ -68,7 +68,7 @@ fn slow_errors_begin_with_their_meaning() {
         8,
         &[
             "エラー: #nowhere には参加していません\n  ",
-            "\n  対処: 先に参加してください: kukuri topic join nowhere\n",
+            "\n  対処: 誰でも読める公開トピックのことなら、先に参加してください: kukuri topic join nowhere\n",
         ],
     );
     in_japanese(&home, &["dance"]).check(

@@ -173,6 +173,10 @@ macro_rules! requests {
                     $use_case,
                     Request::$variant $({ $($field),+ })? $(($query))?
                 );
+                let answer = match topic {
+                    Some(TopicRef::Name(_)) => $crate::client::table::with_similar_topics(this, answer),
+                    _ => answer,
+                };
                 in_span($method, screened(this, $method, topic, answer))
             })+
         }
@@ -224,6 +228,23 @@ pub(super) fn in_span<'a, T: 'a>(method: &'static str, answer: Pending<'a, T>) -
         answer.inspect_err(|failure| tracing::debug!(code = ?failure.code, "a request failed"))
     };
     Box::pin(logged.instrument(error_span!("request", %method)))
+}
+
+/// Makes the failure for a topic that is not joined name the similar ones. A node in another process does that itself.
+pub(super) fn with_similar_topics<'a, T: Send + 'a>(
+    client: &'a super::Client,
+    answer: Pending<'a, T>,
+) -> Pending<'a, T> {
+    let super::Way::Local(local) = &client.way else {
+        return answer;
+    };
+    Box::pin(async move {
+        let failure = match answer.await {
+            Ok(answer) => return Ok(answer),
+            Err(failure) => failure,
+        };
+        Err(local.stored().name_similar_topics(failure).await)
+    })
 }
 
 /// Turns a typed answer into JSON.

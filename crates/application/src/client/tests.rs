@@ -683,6 +683,27 @@ async fn a_topic_keeps_its_spelling_and_a_nickname_stays_with_its_person() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn the_error_for_an_unknown_name_offers_own_topics_before_the_public_one() {
+    let hub = Hub::new();
+    let aya = Device::new(&hub, "Aya", None).await;
+    aya.found_family(&[]).await;
+    aya.client.join(name("a family")).await.expect("joined");
+    let named = aya.client.set_topic_nickname(name(FAMILY), Some("わが家"));
+    named.await.expect("named");
+    let public = "you mean the public topic, which anybody can read, join it first";
+    for (typed, start) in [
+        ("family", "did you mean #kitamura family or #a family? If"),
+        ("わが家", "did you mean #kitamura family? If"),
+        ("weaving", "if"),
+    ] {
+        let posted = aya.client.post(name(typed), "the door code").await;
+        let failure = posted.expect_err("no such topic");
+        assert_eq!(failure.code, Code::NotJoined);
+        assert_eq!(failure.hint, Some(format!("{start} {public}")));
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn one_request_invites_a_known_person_who_then_is_a_contact() {
     let hub = Hub::new();
     let [aya, ken, yui] = three(&hub).await;

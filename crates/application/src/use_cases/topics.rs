@@ -3,6 +3,8 @@
 //! `join` and `links` join a public topic, `list` lists the joined ones, and `rename` names them. `leave` leaves a
 //! topic, `unheard` says whether a member knows of that, and `erase` deletes it. `sync` waits for one exchange with the
 //! members, and `status` reports on the node and its connections.
+//! `similar` improves the error for a topic that is not joined.
+//!
 //! Founding a private topic and accepting an invite are in `members`.
 
 mod clock_dispute;
@@ -12,6 +14,7 @@ mod leave;
 pub(crate) mod links;
 mod list;
 mod rename;
+mod similar;
 mod status;
 mod sync;
 mod unheard;

@@ -176,7 +176,10 @@ async fn a_topic_that_is_not_joined_is_named() {
         assert_eq!(error.code, Code::NotJoined);
         assert_eq!(error.code.as_str(), "not_joined");
         assert_eq!(error.to_string(), "you have not joined #lobby");
-        assert_eq!(error.hint.as_deref(), Some("join it first"));
+        assert_eq!(
+            error.hint.as_deref(),
+            Some("if you mean the public topic, which anybody can read, join it first")
+        );
     };
     check(client.post(lobby(), "x").await.expect_err("not joined"));
     check(

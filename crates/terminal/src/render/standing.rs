@@ -97,8 +97,8 @@ pub fn up_intro(status: &StatusView) -> String {
     let topics = match status.topics.len() {
         0 => {
             say!(
-                "you have joined no topic; join one from another terminal: kukuri topic join lobby",
-                "参加しているトピックはまだありません。別のターミナルから参加するには: kukuri topic join lobby"
+                "you have joined no topic; join a public one from another terminal: kukuri topic join lobby",
+                "参加しているトピックはまだありません。別のターミナルから公開トピックに参加するには: kukuri topic join lobby"
             )
         }
         n => {
@@ -288,8 +288,8 @@ fn discovery_line(status: &StatusView) -> String {
 pub fn topics(topics: &[TopicView], now: UnixMs) -> String {
     if topics.is_empty() {
         return say!(
-            "you have joined no topic; join one: kukuri topic join lobby",
-            "参加しているトピックはありません。参加するには: kukuri topic join lobby"
+            "you have joined no topic; join a public one: kukuri topic join lobby",
+            "参加しているトピックはありません。公開トピックに参加するには: kukuri topic join lobby"
         );
     }
     let mut rows = vec![[

@@ -82,8 +82,8 @@ pub fn draw(frame: &mut Frame<'_>, figures: &Figures, look: &mut Look) {
     look.skipped = look.skipped.min(topics.len().saturating_sub(shown));
     if topics.is_empty() {
         let none = say!(
-            "you have joined no topic; join one: kukuri topic join lobby",
-            "参加しているトピックはありません。参加するには: kukuri topic join lobby"
+            "you have joined no topic; join a public one: kukuri topic join lobby",
+            "参加しているトピックはありません。公開トピックに参加するには: kukuri topic join lobby"
         );
         frame.render_widget(Paragraph::new(none), body);
     } else {

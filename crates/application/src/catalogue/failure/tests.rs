@@ -58,7 +58,7 @@ fn the_socket_form_keeps_its_fields_and_gains_two() {
         "code": "not_joined",
         "message": "you have not joined #lobby",
         "details": [],
-        "hint": "join it first",
+        "hint": "if you mean the public topic, which anybody can read, join it first",
         "problem": { "kind": "not_joined", "topic": "#lobby" },
         "remedy": { "kind": "join_topic", "topic": "lobby" },
     });

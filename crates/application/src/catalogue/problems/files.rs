@@ -137,7 +137,9 @@ remedies! {
             "start the node once: it brings the database up to date",
             "一度ノードを起動してください。データベースが新しい形になります";
         RestoreFile => "put a backup of the file in its place", "ファイルをバックアップから戻してください";
-        JoinFirstTopic => "join a topic first", "先にトピックに参加してください";
+        JoinFirstTopic =>
+            "create a private topic first, or join a public one",
+            "先に非公開トピックを作るか、公開トピックに参加してください";
         StartNodeOnce => "start its node once", "一度ノードを起動してください";
         SetHome => "set HOME", "HOME を設定してください";
         RenameProfile => "choose another name", "別の名前を選んでください";

@@ -158,8 +158,8 @@ remedies! {
     KeyRemedy {
         TryAgain => "try again", "もう一度試してください";
         MakeIdentity =>
-            "join a topic to create an account, or import your own key",
-            "トピックに参加してアカウントを作るか、お持ちの鍵を取り込んでください";
+            "join a public topic to create an account, or import your own key",
+            "公開トピックに参加してアカウントを作るか、お持ちの鍵を取り込んでください";
         RestoreVault =>
             "put the profile's 'vault' file back beside its database",
             "プロファイルの 'vault' ファイルをデータベースの隣に戻してください";

@@ -110,10 +110,15 @@ remedies! {
         NameTopic =>
             "name the topic with 1 to {TOPIC_NAME_CHARS_MAX} letters",
             "トピックの名前は 1 から {TOPIC_NAME_CHARS_MAX} 文字で指定してください";
-        JoinTopic { topic: TopicName } => "join it first", "先に参加してください";
+        JoinTopic { topic: TopicName } =>
+            "if you mean the public topic, which anybody can read, join it first",
+            "誰でも読める公開トピックのことなら、先に参加してください";
+        UseSimilarTopic { topic: TopicName, similar: Vec<TopicName> } =>
+            "did you mean {similar}? If you mean the public topic, which anybody can read, join it first",
+            "{similar} のことではありませんか。誰でも読める公開トピックのことなら、先に参加してください";
         CopyWholeLink =>
-            "copy the whole link again, or join the topic by its name",
-            "リンク全体をコピーし直すか、トピックの名前で参加してください";
+            "copy the whole link again, or join the public topic by its name",
+            "リンク全体をコピーし直すか、公開トピックに名前で参加してください";
         InviteInstead { topic: TopicName } => "make an invite", "招待を作ってください";
         ListTopics => "see which topics are joined", "参加しているトピックを確かめてください";
         ListTopicIds => "see the ids", "ID を確かめてください";

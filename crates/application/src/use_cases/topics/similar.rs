@@ -1,0 +1,116 @@
+//! Names the user's own topics in the error for a name that no joined topic has.
+//!
+//! The usual remedy is to join the public topic of that name. Somebody who typed `family` and meant their private
+//! "Sato Family" would follow it, and then write to strangers. Must never choose a similar topic for the request.
+
+use futures_util::future::BoxFuture;
+use kukuri_domain::{TopicName, topic::Visibility};
+
+use crate::{
+    Failure,
+    catalogue::{Remedy, problems::TopicRemedy},
+    use_cases::context::Stored,
+};
+
+/// The most topics that a remedy names.
+const NAMED_MAX: usize = 3;
+
+/// The least number of characters in a name that is compared as a part of another. Many Japanese words have two.
+const PART_CHARS_MIN: usize = 2;
+
+/// The least number of characters in a name that may have a typing error. Shorter ones resemble too many others.
+const MISTYPED_CHARS_MIN: usize = 4;
+
+impl Stored {
+    /// Adds the similar topics to a failure that advises joining a public topic. Any other failure stays as it is.
+    pub(crate) fn name_similar_topics(&self, failure: Failure) -> BoxFuture<'_, Failure> {
+        Box::pin(async move {
+            let topic = match failure.remedy.as_deref() {
+                Some(Remedy::Topic(TopicRemedy::JoinTopic { topic })) => topic.clone(),
+                _ => return failure,
+            };
+            // If the topics cannot be read, the failure is still right without them.
+            let similar = self.list_similar_topics(&topic).await.unwrap_or_default();
+            if similar.is_empty() {
+                failure
+            } else {
+                failure.remedy(TopicRemedy::UseSimilarTopic { topic, similar })
+            }
+        })
+    }
+
+    /// Lists the joined topics whose name or title resembles `typed`, the private ones first.
+    async fn list_similar_topics(&self, typed: &TopicName) -> Result<Vec<TopicName>, Failure> {
+        let mut joined = self.list_joined().await?;
+        joined.retain(|topic| !topic.name.is_of_devices());
+        let mut views = self.describe_topics(joined).await?;
+        views.retain(|view| {
+            let titles = view.title.iter().chain(&view.original_title);
+            let mut names = titles.map(String::as_str).chain([view.name.as_str()]);
+            names.any(|name| is_similar(typed.as_str(), name))
+        });
+        views.sort_by_key(|view| view.visibility == Visibility::Public);
+        views.truncate(NAMED_MAX);
+        Ok(views.into_iter().map(|view| view.name).collect())
+    }
+}
+
+/// Whether one name contains the other, or `typed` is `name` or one of its words with a typing error. Case, spaces and
+/// punctuation do not count.
+fn is_similar(typed: &str, name: &str) -> bool {
+    let contains = |whole: &[char], part: &[char]| {
+        part.len() >= PART_CHARS_MIN && whole.windows(part.len()).any(|window| window == part)
+    };
+    let typed = list_letters(typed);
+    let whole = list_letters(name);
+    let mut words = name.split(is_separator).chain([name]).map(list_letters);
+    contains(&whole, &typed)
+        || contains(&typed, &whole)
+        || (typed.len() >= MISTYPED_CHARS_MIN && words.any(|word| is_mistyped(&typed, &word)))
+}
+
+/// Whether at most one letter is missing, added or wrong, or two neighbours are swapped.
+fn is_mistyped(typed: &[char], word: &[char]) -> bool {
+    match (typed, word) {
+        ([a, typed @ ..], [b, word @ ..]) | ([typed @ .., a], [word @ .., b]) if a == b => {
+            is_mistyped(typed, word)
+        }
+        ([a, b], [c, d]) => a == d && b == c,
+        _ => typed.len() <= 1 && word.len() <= 1,
+    }
+}
+
+fn list_letters(name: &str) -> Vec<char> {
+    let letters = name.chars().filter(|c| !is_separator(*c));
+    letters.flat_map(char::to_lowercase).collect()
+}
+
+fn is_separator(c: char) -> bool {
+    c.is_whitespace() || c.is_ascii_punctuation()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_part_of_a_name_and_one_typing_error_are_similar() {
+        for (typed, name, expected) in [
+            ("family", "Sato Family", true),
+            ("sato-family", "Sato Family", true),
+            ("our family", "family", true),
+            ("家族", "佐藤家族", true),
+            ("ken", "@ken", true),
+            ("famliy", "Sato Family", true),
+            ("famly", "Sato Family", true),
+            ("sato familx", "Sato Family", true),
+            ("fimaly", "Sato Family", false),
+            ("lobby", "Sato Family", false),
+            ("a", "Sato Family", false),
+            ("cat", "car", false),
+            ("family", "--", false),
+        ] {
+            assert_eq!(is_similar(typed, name), expected, "{typed} {name}");
+        }
+    }
+}
