@@ -1,7 +1,7 @@
 //! Direct messages of people who seldom or never meet.
 
 use kukuri_application::views::{Hold, Loss, Standing, TalkView, TopicView};
-use kukuri_domain::{AuthorId, TopicRef};
+use kukuri_domain::{AuthorId, EventId, TopicRef};
 use rstest::rstest;
 
 use crate::support::*;
@@ -56,6 +56,52 @@ async fn first_messages_get_their_dot_in_the_shared_topic() {
         assert!(topic.mailbox.expect("a mailbox").relays[0].is_inherited);
     };
     world.sit(&mut jun, answer).await;
+}
+
+/// Whether the mailbox of the only talk misses somebody, how many messages it lacks, and the dot of each of `posts`.
+async fn show_marks(person: &Person, posts: [EventId; 2]) -> (bool, usize, [bool; 2]) {
+    let (topic, _) = show(person).await;
+    let mut dots = [false; 2];
+    for (dot, id) in dots.iter_mut().zip(posts) {
+        *dot = person.delivery_in(&topic.named(), id).await.is_in_mailbox;
+    }
+    let mailbox = topic.mailbox.expect("a mailbox");
+    let missing = mailbox.missing.expect("a relay was read");
+    (!missing.is_empty(), mailbox.unsent, dots)
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_answered_talk_has_its_dots_before_the_other_person_is_back() {
+    let world = World::default();
+    let [mut ken, mut oma] = world.family_using(&[ONE]).await;
+    let ask = async |ken: &Person| ken.say_in(talk(ken, oma.author).await, "hello").await;
+    let first = world.sit(&mut ken, ask).await;
+    let answer = async |oma: &Person| oma.say_in(talk(oma, ken.author).await, "hi").await;
+    world.sit(&mut oma, answer).await;
+    world.sit(&mut ken, show).await;
+
+    // Ken's node has admitted Oma. She does not know that yet, so she has written nothing to the talk's own mailbox.
+    world.start(&mut ken).await;
+    settle().await;
+    assert!(is_open(&ken).await);
+    let second = ken.say_in(&show(&ken).await.0.named(), "lunch?").await;
+    settle().await;
+    let marks = async |ken: &Person| show_marks(ken, [first, second]).await;
+    assert_eq!(marks(&ken).await, (false, 0, [true; 2]));
+    ken.stop().await;
+    assert_eq!(world.sit(&mut ken, marks).await, (false, 0, [true; 2]));
+    world.sit(&mut oma, show).await;
+    assert_eq!(world.sit(&mut oma, texts).await, ["hello", "hi", "lunch?"]);
+
+    // The admission is still in the family's mailbox, but it counts no longer once she has switched this one off.
+    let switch_off = async |oma: &Person| {
+        let (topic, _) = show(oma).await;
+        let dropped = oma.client().drop_mailbox_relays(&topic.named(), Vec::new());
+        dropped.await.expect("switched off");
+    };
+    world.sit(&mut oma, switch_off).await;
+    let (is_missing, _, dots) = world.sit(&mut ken, marks).await;
+    assert_eq!((is_missing, dots), (true, [false; 2]));
 }
 
 #[rstest]

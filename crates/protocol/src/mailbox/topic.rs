@@ -19,7 +19,7 @@ use kukuri_domain::{
 use kukuri_ports::RelayError;
 
 use super::{
-    ConnectionId, Job, Mail, Parcel, Role, Snapshot, TopicInput, UnsealedParcel,
+    Admission, ConnectionId, Job, Mail, Parcel, Role, Snapshot, TopicInput, UnsealedParcel,
     connection::Report,
     link::{Link, Progress},
     packing::{Due, Load, OwnParcel},
@@ -67,6 +67,8 @@ pub(super) struct Topic {
     must_plan: bool,
     /// What the next review reports.
     changes: Changes,
+    /// The relays at which the person of the [`Admission`] will look, once they have fetched that.
+    expected_at: BTreeSet<RelayUrl>,
     pub(super) evidence: Evidence,
 }
 
@@ -119,6 +121,7 @@ impl Topic {
             retry_at_ms: None,
             must_plan: false,
             changes: Changes::default(),
+            expected_at: BTreeSet::new(),
             evidence: Evidence::default(),
         }
     }
@@ -136,6 +139,18 @@ impl Topic {
             .as_ref()
             .map(|it| it.active_at)
             .unwrap_or_default()
+    }
+
+    pub(super) fn admission(&self) -> Option<Admission> {
+        self.wanted.as_ref()?.admission
+    }
+
+    /// Returns whether the relays differ from the earlier ones, so that a review is due.
+    pub(super) fn set_expected_at(&mut self, relays: BTreeSet<RelayUrl>) -> bool {
+        let has_changed = relays != self.expected_at;
+        self.expected_at = relays;
+        self.must_plan |= has_changed;
+        has_changed
     }
 
     pub(super) fn replica(&self, url: &RelayUrl) -> Option<&Replica> {
@@ -660,7 +675,8 @@ impl Topic {
                 .replicas
                 .iter()
                 .filter(|(url, _)| !links.get(*url).is_some_and(Link::clock_differs));
-            let evidence = Evidence::gather(replicas, wanted, &self.addresses, now);
+            let evidence =
+                Evidence::gather(replicas, wanted, &self.addresses, &self.expected_at, now);
             let before = mem::replace(&mut self.evidence, evidence);
             changes.dots = self.evidence.changed_dots(&before, wanted);
             changes.is_status_changed = self.evidence.differs_in_status(&before);

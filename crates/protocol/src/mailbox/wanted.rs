@@ -15,7 +15,7 @@ use kukuri_domain::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::Snapshot;
+use super::{Admission, Snapshot};
 use crate::{membership::Members, safeguard::Safeguard};
 
 pub(super) const DAY_MS: u64 = 24 * 60 * 60_000;
@@ -84,6 +84,7 @@ pub(super) struct Wanted {
     pub(super) messages: Vec<(EventId, UnixMs)>,
     pub(super) receipts: Vec<EventId>,
     pub(super) active_at: UnixMs,
+    pub(super) admission: Option<Admission>,
 }
 
 impl Wanted {
@@ -97,6 +98,7 @@ impl Wanted {
             active_at,
             mut members,
             has_lost_device,
+            admission,
         } = snapshot;
         if has_lost_device || !Safeguard::DepositSecret.is_on() {
             members.secret = None;
@@ -138,6 +140,7 @@ impl Wanted {
             messages,
             receipts,
             active_at,
+            admission,
         }
     }
 

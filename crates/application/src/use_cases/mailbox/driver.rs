@@ -46,6 +46,8 @@ pub(super) enum Request {
     Status(TopicId, oneshot::Sender<Option<Status>>),
     /// Asks for a reply once the topic has read its relays and sent what it can. `None` stands for every topic.
     Flush(Option<TopicId>, oneshot::Sender<()>),
+    /// Loads a topic again, because something that its mailbox depends on was stored without an event.
+    Reload(TopicId),
     /// Retries the failed relays at once.
     TryAgain,
 }
@@ -170,6 +172,7 @@ impl Driver {
                 self.flushes.push((topic, reply));
                 self.drive(Input::Hurry);
             }
+            Request::Reload(topic) => self.drive(Input::Topic(topic, TopicInput::Committed)),
             Request::TryAgain => self.drive(Input::TryAgain),
         }
     }

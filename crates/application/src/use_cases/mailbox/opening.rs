@@ -13,7 +13,7 @@ use std::{collections::BTreeSet, sync::Arc, time::Duration};
 use kukuri_domain::{AuthorId, TopicId, mailbox::RelayUrl};
 use tokio::{sync::Notify, time::timeout};
 
-use super::Mailboxes;
+use super::{Mailboxes, driver::Request};
 use crate::{
     Failure,
     use_cases::mailbox_record::{CHOICES, Choices},
@@ -60,8 +60,10 @@ impl Mailboxes {
                 let shared = self
                     .list_ways(&choices, choices.relays_of(talk.topic), talk.person)
                     .await;
-                if !shared.is_empty() {
-                    pass.has_changed |= self.talks.go_on_opening(&talk, &shared).await?;
+                if !shared.is_empty() && self.talks.go_on_opening(&talk, &shared).await? {
+                    pass.has_changed = true;
+                    // The step may have recorded an admission.
+                    self.send(Request::Reload(talk.topic)).await;
                 }
             }
             Ok::<_, Failure>(())

@@ -22,6 +22,7 @@ use kukuri_domain::{
 };
 use kukuri_protocol::{
     json::record_key,
+    mailbox::Admission,
     membership::{Command, Done},
 };
 use serde::{Deserialize, Serialize};
@@ -161,7 +162,12 @@ impl Talks {
         let Some(log) = ask(group, Command::Admit(join)).await? else {
             return Ok(false);
         };
-        self.send_opening(talk, shared, None, log).await?;
+        let admission = Admission {
+            person: talk.person,
+            through: shared.keys().id,
+            event: self.send_opening(talk, shared, None, log).await?,
+        };
+        self.local().record_admission(talk.topic, admission).await?;
         Ok(true)
     }
 
@@ -201,16 +207,16 @@ impl Talks {
         through: &TopicHandle,
         join: Option<SignedEvent>,
         log: Vec<SignedEvent>,
-    ) -> Result<(), Failure> {
+    ) -> Result<EventId, Failure> {
         let text = json(&Opening {
             talk: talk.topic,
             join,
             log,
         })?;
-        through
+        let sent = through
             .send_invite(talk.person, &text, UnixMs(self.now().0 + OPENING_MS))
             .await?;
-        Ok(())
+        Ok(sent.id)
     }
 }
 
