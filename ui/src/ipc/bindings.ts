@@ -3859,6 +3859,8 @@ export type Theme = "light" | "dark" | "system";
 export type TicketPreview = {
   /** The name of the topic. */
   topic: TopicName;
+  /** That name as the founder typed it, if that differs. */
+  spelling?: string;
   /** Who invites, with the name by which this device knows them. */
   inviter: AuthorView;
   /** Whether it is for one person. */

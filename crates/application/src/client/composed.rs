@@ -24,6 +24,7 @@ use kukuri_domain::{EventId, FileId, TopicName, TopicRef, UnixMs, roster::Ticket
 use super::Client;
 use crate::{
     Code, Failure,
+    engine::topic_names::spelling_of,
     use_cases::{context::safety_words, topics::links::parse_link},
     views::{
         Availability, LinkPreview, OwnedTopicView, PostView, RecreatedTopic, ReplacedView,
@@ -179,7 +180,7 @@ fn emoji_of(content: &str) -> String {
 
 pub(super) async fn preview_ticket(client: &Client, text: &str) -> Result<TicketPreview, Failure> {
     // Allow loopback addresses here. Whether the invite may name this machine is checked when it is accepted.
-    let ticket = Ticket::parse(text, true)?;
+    let (ticket, spelling) = Ticket::parse_spelled(text, true)?;
     let words = safety_words::derive(ticket.group, ticket.secret.key()).await?;
     let mut recreated = client.topics().await?;
     recreated.retain(|old| {
@@ -194,6 +195,7 @@ pub(super) async fn preview_ticket(client: &Client, text: &str) -> Result<Ticket
             topic_id: old.id,
         }),
         inviter: client.profile_of(ticket.inviter).await?.author,
+        spelling: spelling_of(&ticket.name, &spelling),
         topic: ticket.name,
         once: ticket.once,
         expires_at: (ticket.until != 0).then(|| UnixMs(ticket.until.saturating_mul(1_000))),

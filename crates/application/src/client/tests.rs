@@ -704,6 +704,21 @@ async fn the_error_for_an_unknown_name_offers_own_topics_before_the_public_one()
 }
 
 #[tokio::test(start_paused = true)]
+async fn an_invite_has_the_spelling_of_its_topic_and_not_the_nickname() {
+    let hub = Hub::new();
+    let aya = Device::new(&hub, "Aya", None).await;
+    aya.found_family(&[]).await;
+    let named = aya.client.set_topic_nickname(name(FAMILY), Some("Home"));
+    named.await.expect("named");
+    let invite = aya.client.invite(name(FAMILY), true, None).await;
+    let ticket = invite.expect("invited").ticket;
+    let ken = Device::new(&hub, "Ken", None).await;
+    let preview = ken.client.preview_ticket(&ticket).await.expect("read");
+    assert_eq!(preview.topic, name(FAMILY));
+    assert_eq!(preview.spelling.as_deref(), Some(FAMILY));
+}
+
+#[tokio::test(start_paused = true)]
 async fn one_request_invites_a_known_person_who_then_is_a_contact() {
     let hub = Hub::new();
     let [aya, ken, yui] = three(&hub).await;

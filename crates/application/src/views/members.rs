@@ -177,6 +177,10 @@ pub struct DeviceView {
 pub struct TicketPreview {
     /// The name of the topic.
     pub topic: TopicName,
+    /// That name as the founder typed it, if that differs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub spelling: Option<String>,
     /// Who invites, with the name by which this device knows them.
     pub inviter: AuthorView,
     /// Whether it is for one person.

@@ -87,7 +87,8 @@ pub enum TicketError {
 struct Body {
     secret: [u8; 32],
     group: [u8; 32],
-    name: TopicName,
+    /// In any spelling, because every version normalises the name that it reads.
+    name: String,
     inviter: AuthorId,
     until: u64,
     once: bool,
@@ -106,12 +107,30 @@ impl Ticket {
     /// # Errors
     /// Those that a reader would have, so that nobody gets a ticket that fails.
     pub fn encode(&self, is_on_loopback: bool) -> Result<Zeroizing<String>, TicketError> {
+        self.encode_spelled(self.name.as_str(), is_on_loopback)
+    }
+
+    /// The same with the name in this spelling, such as `Sato Family`. A spelling of another name is left out.
+    ///
+    /// # Errors
+    /// Those of [`encode`](Self::encode).
+    pub fn encode_spelled(
+        &self,
+        spelling: &str,
+        is_on_loopback: bool,
+    ) -> Result<Zeroizing<String>, TicketError> {
         self.check(is_on_loopback)?;
+        let is_same = TopicName::kept(spelling).is_ok_and(|name| name == self.name);
+        let name = if is_same {
+            spelling
+        } else {
+            self.name.as_str()
+        };
         let peers = self.peers.iter();
         let body = Body {
             secret: *self.secret.expose(),
             group: self.group.0,
-            name: self.name.clone(),
+            name: name.to_owned(),
             inviter: self.inviter,
             until: self.until,
             once: self.once,
@@ -128,12 +147,20 @@ impl Ticket {
     /// # Errors
     /// [`TicketError`].
     pub fn parse(text: &str, is_on_loopback: bool) -> Result<Self, TicketError> {
+        Ok(Self::parse_spelled(text, is_on_loopback)?.0)
+    }
+
+    /// The same, with the name as the ticket spells it.
+    ///
+    /// # Errors
+    /// [`TicketError`].
+    pub fn parse_spelled(text: &str, is_on_loopback: bool) -> Result<(Self, String), TicketError> {
         let mut body: Body = read(SecretKind::Ticket, text)?;
         let peers = std::mem::take(&mut body.peers).into_iter();
         let ticket = Self {
             secret: InviteSecret::new(body.secret).ok_or(TicketError::Malformed)?,
             group: GroupId(body.group),
-            name: body.name.clone(),
+            name: TopicName::kept(&body.name).map_err(|_| TicketError::Malformed)?,
             inviter: body.inviter,
             until: body.until,
             once: body.once,
@@ -142,7 +169,7 @@ impl Ticket {
                 .collect(),
         };
         ticket.check(is_on_loopback)?;
-        Ok(ticket)
+        Ok((ticket, body.name.clone()))
     }
 
     fn check(&self, is_on_loopback: bool) -> Result<(), TicketError> {
@@ -261,6 +288,29 @@ mod tests {
         ];
         for form in forms {
             assert_eq!(Ticket::parse(&form, false), Ok(ticket.clone()), "{form}");
+        }
+    }
+
+    #[test]
+    fn a_spelled_name_reads_as_the_same_ticket_in_released_versions() {
+        /// The body as all versions up to 0.4.0 read it.
+        type Released = (
+            [u8; 32],
+            [u8; 32],
+            TopicName,
+            AuthorId,
+            u64,
+            bool,
+            Vec<(PeerId, Vec<PeerAddress>)>,
+        );
+
+        let ticket = ticket(&["192.168.1.4:4001"]);
+        for (spelling, expected) in [("HoMe", "HoMe"), ("Your Bank", "home")] {
+            let text = ticket.encode_spelled(spelling, false).expect("a ticket");
+            let parsed = Ticket::parse_spelled(&text, false);
+            assert_eq!(parsed, Ok((ticket.clone(), expected.to_owned())));
+            let released: Released = read(SecretKind::Ticket, &text).expect("readable");
+            assert_eq!(released.2, ticket.name);
         }
     }
 

@@ -100,16 +100,16 @@ pub fn ticket(ticket: &TicketPreview, now: UnixMs) -> String {
     };
     say!(
         "invite for the private topic #{topic}\n\
-         invited by {by}\n\
+         it says that it is from {by}\n\
          {end}\n\
          safety words: {words}\n\
          Ask the person who invites you for the words. If their words differ, do not join.",
         "非公開トピック #{topic} の招待\n\
-         招待した人: {by}\n\
+         招待に書かれた差出人: {by}\n\
          {end}\n\
          照合ワード: {words}\n\
          招待した人に照合ワードを尋ねてください。違っていたら参加しないでください。",
-        topic = ticket.topic,
+        topic = text::one_line(ticket.spelling.as_deref().unwrap_or(ticket.topic.as_str())),
         by = by,
         end = end,
         words = super::safety_words(&ticket.words)

@@ -695,6 +695,7 @@ fn posts() -> Posts {
 fn claims() -> TicketPreview {
     TicketPreview {
         topic: "lobby".parse().expect("a name"),
+        spelling: Some("Lobby".to_owned()),
         inviter: author(None),
         once: true,
         expires_at: Some(AT),

@@ -9,6 +9,7 @@ import { ErrorNotice, Notice } from "../../components/Notice";
 import { Tick } from "../../components/Tick";
 import { useAsking } from "../../components/useAsking";
 import { useRead } from "../../components/useRead";
+import { inviterInMessage } from "../../domain/invite-link";
 import { isolated, nameOf } from "../../domain/names";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
@@ -55,10 +56,13 @@ function Question({ ticket, claims, old, onClose }: CheckProps & { old: TopicId 
   const [isCompared, setCompared] = useState(false);
   const { isBusy, error, ask } = useAsking({ keepsError: true });
   const { inviter, topic } = claims;
-  const by = inviter.name === null ? null : isolated(nameOf(inviter));
+  const title = claims.spelling ?? topic;
+  const name = inviter.name ?? inviterInMessage(ticket);
+  const sender = isolated(nameOf({ ...inviter, name }));
+  const by = name === null ? null : sender;
   const oldName = isolated(useTopicName(old));
   const owner = isolated(nameOf(inviter));
-  const checkedVerb = old === null ? p.join(isolated(topic)) : t.moves.joinAndMove;
+  const checkedVerb = old === null ? p.join(isolated(title)) : t.moves.joinAndMove;
   const now = Date.now();
   const endsAt = claims.expires_at === null ? null : Date.parse(claims.expires_at);
   const end = endsAt === null ? null : moment(endsAt, now, language);
@@ -97,9 +101,9 @@ function Question({ ticket, claims, old, onClose }: CheckProps & { old: TopicId 
         <Lock size={24} strokeWidth={1.75} aria-hidden="true" />
         <div className="grow">
           <h3 className="heading">
-            <bdi>{topic}</bdi>
+            <bdi>{title}</bdi>
           </h3>
-          {by === null ? null : <p className="dialog-text">{t.start.accept.from(by)}</p>}
+          <p className="dialog-text">{t.start.accept[by === null ? "fromKey" : "from"](sender)}</p>
         </div>
       </div>
       {old === null ? null : (

@@ -137,8 +137,13 @@ impl Running {
         let expires_at = (until != 0).then(|| UnixMs(until * 1_000));
         let local = self.engine.local();
         local.set(WORDS.join(id), Some(&words), expires_at).await?;
+        let spelling = self
+            .stored
+            .spell_name(topic.keys().id, &ticket.name)
+            .await?;
+        let text = ticket.encode_spelled(&spelling, is_on_loopback)?;
         Ok(TicketView {
-            ticket: ticket.encode(is_on_loopback)?.as_str().to_owned(),
+            ticket: text.as_str().to_owned(),
             id,
             once,
             expires_at,

@@ -78,7 +78,11 @@ impl Stored {
     }
 
     /// Returns the name of a private topic as its founder spelled it, which an entry of the topic records.
-    async fn spell_name(&self, topic: TopicId, founded: &TopicName) -> Result<String, Failure> {
+    pub(crate) async fn spell_name(
+        &self,
+        topic: TopicId,
+        founded: &TopicName,
+    ) -> Result<String, Failure> {
         let key = EntryKey::new(SPELLING_KEY).map_err(Failure::unexpected)?;
         let stored = self.store.entries_of(topic, vec![key]).await?.pop();
         let spelling = stored.and_then(|stored| {
