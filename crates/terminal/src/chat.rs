@@ -484,7 +484,7 @@ impl Chat {
                 }
             }
             TopicEvent::PeerLeft { peer } => {
-                // What they said comes before that they left.
+                // Show their messages before the news that they have gone.
                 self.show_arrivals().await?;
                 let (author, untold) = self.members.remove(peer);
                 if let Some(arrival) = untold {

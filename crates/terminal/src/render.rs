@@ -74,8 +74,8 @@ pub use layout::{Layout, Rest};
 pub use limits::limit_warnings;
 pub use lost::LostBy;
 pub use members::{
-    alone, explain, fetched, looking, peer_author, peer_joined, peer_known, peer_left, peers,
-    progress,
+    alone, explain, fetched, looking, peer_author, peer_disconnected, peer_joined, peer_known,
+    peer_left, peers, progress,
 };
 pub use moves::{
     follower_warning, forward_later, forwarded, join_and_move, left_behind, move_later, move_offer,

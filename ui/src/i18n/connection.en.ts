@@ -3,7 +3,9 @@ import { grouped } from "../domain/time";
 
 export const connectionEn = {
   devices: "Devices",
-  throughOthers: "online, through other members",
+  /** Devices are "connected". Only a person who uses kukuri now is "online". */
+  connected: "connected",
+  throughOthers: "connected through other members",
   lastInStep: (day: string, time: string) => `Last known to be up to date on ${day} at ${time}`,
   fetching: (n: number) =>
     `${grouped(n)} ${n === 1 ? "update is" : "updates are"} on the way here.`,

@@ -4,7 +4,8 @@ import type { connectionEn } from "./connection.en";
 
 export const connectionJa: typeof connectionEn = {
   devices: "デバイス",
-  throughOthers: "オンライン（ほかのメンバー経由）",
+  connected: "接続済み",
+  throughOthers: "接続済み（ほかのメンバー経由）",
   lastInStep: (day, time) => `最後に同期を確認: ${day} ${time}`,
   fetching: (n) => `${grouped(n)} 件の更新を受信しています。`,
   lastMessage: {

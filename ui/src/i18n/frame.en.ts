@@ -33,7 +33,7 @@ export const frameEn = {
   manyOnline: (n: number) => `${people(n)} ${n === 1 ? "is" : "are"} online`,
   nobodyOnline: "Nobody else is online",
   searching: "Looking for people",
-  notOpened: "has not joined yet",
+  notOpened: "Request sent",
   talkEnded: "The direct message has ended",
 
   // The header and the panel.

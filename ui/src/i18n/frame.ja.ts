@@ -26,7 +26,7 @@ export const frameJa: typeof frameEn = {
   manyOnline: (n) => `${grouped(n)} 人がオンライン`,
   nobodyOnline: "ほかにオンラインの人はいません",
   searching: "メンバーを探しています",
-  notOpened: "まだ参加していません",
+  notOpened: "リクエスト送信済み",
   talkEnded: "終了したダイレクトメッセージ",
 
   details: "詳細パネル",

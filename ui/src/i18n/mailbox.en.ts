@@ -5,8 +5,7 @@ import { conversationEn } from "./conversation.en";
 const listed = (names: readonly string[]) => conversationEn.among(names, 0);
 const servers = (hosts: readonly string[]) =>
   `${hosts.length === 1 ? "the server" : "the servers"} ${listed(hosts)}`;
-const needNotMeet = (name: string) =>
-  `You need not be online together, unless ${name} still has kukuri 0.3.0.`;
+const needNotMeet = (name: string) => `You and ${name} need not be online together to start.`;
 
 const SEEN = "They see your IP address, with whom you write, and when.";
 

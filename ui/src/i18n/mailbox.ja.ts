@@ -3,7 +3,7 @@ import { grouped } from "../domain/time";
 import type { mailboxEn } from "./mailbox.en";
 
 const needNotMeet = (name: string) =>
-  `${name} さんの kukuri が 0.3.0 のままでなければ、同時にオンラインになる必要はありません。`;
+  `${name} さんと同時にオンラインにならなくても、やり取りを始められます。`;
 
 const SEEN = "ただし、あなたの IP アドレスと、いつ誰とやり取りしたかは分かります。";
 

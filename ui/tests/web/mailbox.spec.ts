@@ -121,7 +121,7 @@ test("a new talk opens although the two never meet @long", async ({ page, nodes,
   await mika.request("talk", { person });
   await mika.signIn(page);
   await page.locator(".list-scroll .row", { hasText: "Ken" }).first().click();
-  await expect(page.getByText(/need not be online together, unless .Ken./)).toBeVisible();
+  await expect(page.getByText(/You and .Ken. need not be online together/)).toBeVisible();
   await write(page, "are you free?");
   await expect(page.locator("main").getByRole("img", { name: "In the mailbox" })).toBeVisible();
   await mika.stop();
@@ -129,7 +129,7 @@ test("a new talk opens although the two never meet @long", async ({ page, nodes,
   await ken.start();
   await ken.signIn(page);
   await page.locator(".list-scroll .row", { hasText: "are you free?" }).click();
-  await expect(page.getByText(/need not be online together, unless .Mika./)).toBeVisible();
+  await expect(page.getByText(/You and .Mika. need not be online together/)).toBeVisible();
   await ken.json("sync", topic, "--mailbox");
   await ken.stop();
 

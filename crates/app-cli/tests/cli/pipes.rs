@@ -156,7 +156,7 @@ async fn slow_strangers_find_each_other_by_the_name_alone_and_what_is_posted_arr
         assert!(!said.err.contains("nobody"), "{said:#?}");
         let line = listener.wait_for("eight strands");
         assert!(!line.contains("you"), "{line}");
-        listener.wait_for(" left");
+        listener.wait_for(" is no longer connected");
         listener.end().check(0, &[]);
     })
     .await;

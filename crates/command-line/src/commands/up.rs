@@ -187,9 +187,7 @@ fn line_of(event: &NodeEvent, authors: &HashMap<PeerId, AuthorView>) -> Option<S
             search_ms,
         } => render::peer_joined(&who(peer), *found_by, search_ms.unwrap_or(*after_ms), None),
         TopicEvent::PeerAuthor { peer, author } => render::peer_author(*peer, author)?,
-        TopicEvent::PeerLeft { peer } => {
-            say!("{peer} left", "{peer} が退出しました", peer = who(peer))
-        }
+        TopicEvent::PeerLeft { peer } => render::peer_disconnected(&who(peer)),
         TopicEvent::State { state } => render::state(*state),
         TopicEvent::Fetched { peer, new } if *new > 0 => render::fetched(&who(peer), *new),
         TopicEvent::Storage { stalled } => render::storage(*stalled),

@@ -364,8 +364,8 @@ pub fn opens_by_mailbox(topic: &TopicView) -> Option<String> {
         .and(unopened_talk(topic))
         .filter(|talk| talk.hold.is_none_or(|it| it == Hold::OverLimit))?;
     Some(say!(
-        "If {who} uses the mailbox too, you need not be online together. With kukuri 0.3.0, you must be once.",
-        "{who} さんもメールボックスを使っていれば、同時にオンラインになる必要はありません。相手が kukuri 0.3.0 の場合は一度だけ必要です。",
+        "If {who} uses the mailbox too, you need not be online together to start.",
+        "{who} さんもメールボックスを使っていれば、同時にオンラインにならなくても始められます。",
         who = person_name(&talk.with)
     ))
 }

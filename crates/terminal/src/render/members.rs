@@ -195,16 +195,25 @@ pub fn peer_known(who: &str) -> String {
     say!("{name} is here", "{name} さんがいます", name = who)
 }
 
-/// A member is gone; `left` are still here.
+/// The connection to a member has ended. They are still a member, and may be online through others.
+pub fn peer_disconnected(who: &str) -> String {
+    say!(
+        "{peer} is no longer connected",
+        "{peer} との接続が切れました",
+        peer = who
+    )
+}
+
+/// The same in a chat, where `left` are still connected.
 pub fn peer_left(who: &str, left: usize) -> String {
     if left == 0 {
         say!(
-            "{peer} left, nobody else is here now; kukuri keeps looking",
-            "{peer} が退出しました。今は誰もいません。引き続き探します",
+            "{peer} is no longer connected, and nobody else is here; kukuri keeps looking",
+            "{peer} との接続が切れました。今は誰もいません。引き続き探します",
             peer = who
         )
     } else {
-        say!("{peer} left", "{peer} が退出しました", peer = who)
+        peer_disconnected(who)
     }
 }
 

@@ -71,7 +71,7 @@ function DeviceRow({ id, author, device, peer, lastInStep, hasDetails }: DeviceR
   const isOffline = !isThis && !isOnline && peer === undefined;
   const state = (): string => {
     if (isThis) return t.private.thisDevice;
-    if (peer && !hasDetails) return t.frame.online;
+    if (peer && !hasDetails) return t.connectionView.connected;
     if (peer) return t.foundBy[peer.found_by](clock(Date.parse(peer.connected_at), language));
     if (isOnline) return t.connectionView.throughOthers;
     const at = seen === null ? null : moment(Date.parse(seen), now, language);

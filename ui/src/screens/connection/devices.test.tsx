@@ -19,6 +19,9 @@ async function open(name: string) {
   render(<ConnectionView topic={topic} />);
   const list = within(await screen.findByRole("region", { name: "Devices" }));
   expect(screen.queryByText(/relay|\sms$/)).toBeNull();
+  // The panel may call the same people "away", so no device is "online".
+  expect(list.getAllByText("connected")).not.toHaveLength(0);
+  expect(list.queryByText("online")).toBeNull();
   await userEvent.click(screen.getByRole("button", { name: "Details" }));
   return { world, rows: () => list.getAllByRole("listitem").map((row) => row.textContent) };
 }
@@ -43,7 +46,7 @@ it("shows every member device of a private topic, also one behind other members"
   setOnline(world, KEN);
   usePresence.getState().refresh();
   await waitFor(() => {
-    expect(rows()[4]).toMatch(/^Ken.*online, through other members$/);
+    expect(rows()[4]).toMatch(/^Ken.*connected through other members$/);
   });
   expect(screen.getByRole("heading", { level: 2 }).textContent).toMatch(/^3 people/);
 });

@@ -233,7 +233,7 @@ it("a post gains and loses its dot, and no hint contradicts it", async () => {
 it("both people of a talk that has not opened are told that they need not meet", async () => {
   const { mock } = await openWith(ON, KEN_TALK);
   const { ken } = familyOf(mock.world);
-  const sentence = () => screen.queryByText(/need not be online together, unless .Ken./);
+  const sentence = () => screen.queryByText(/You and .Ken. need not be online together to start/);
   expect(sentence()).toBeNull();
   const talk = { with: ken, has_come: false, is_over: false, words: null };
   changeTopic(mock, KEN_TALK, { talk });

@@ -152,7 +152,7 @@ describe("a talk", () => {
     if (topic?.talk === undefined) throw new Error("the family has this talk");
     mock.world.topics.set(KEN_TALK, { ...topic, talk: { ...topic.talk, has_come: false } });
     mock.tell({ topic: KEN_TALK, type: "standing", standing: "in" });
-    await header().findByText("has not joined yet");
+    await header().findByText("Request sent");
   });
 
   it("renames its person everywhere", async () => {

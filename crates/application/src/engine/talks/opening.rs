@@ -19,7 +19,7 @@ use crate::{
 /// The prefix of the keys, which go on with the talk. Expendable: the person who waits sends their `Join` again.
 const RECEIVED: RecordKey<ReceivedOpening> = record_key("opening/").expendable();
 
-/// The prefix of the keys for the admission that this device has sent in each talk. Expendable: only marks depend on it.
+/// The prefix of the keys for the admission that was sent in each talk. Expendable: only marks depend on it.
 const ADMISSION: RecordKey<Admission> = record_key("admission/").expendable();
 
 /// The time for which such an event stays in its topic, in milliseconds.

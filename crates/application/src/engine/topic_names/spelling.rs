@@ -1,8 +1,8 @@
 //! The name of a topic as its founder typed it, such as `Family Photos` with its capitals.
 //!
 //! The membership log has only the normalised name, and peers that run older versions refuse any other form
-//! there. So a private topic keeps the spelling in its key-value store. Every member can write that entry, so a spelling
-//! of another name must never be accepted.
+//! there. So a private topic keeps the spelling in its key-value store. Every member can write that entry, so a
+//! spelling of another name must never be accepted.
 
 use kukuri_domain::{TopicName, limits::TOPIC_NAME_CHARS_MAX};
 

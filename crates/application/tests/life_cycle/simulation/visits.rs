@@ -264,7 +264,11 @@ impl Simulation {
                     if own.topic == topic {
                         waiting.extend(own.event_ids());
                         lines.extend(relays.list_first_messages(own, self.world.authors[reader]));
-                    } else if self.talks.contains_key(&own.topic) {
+                    } else if self
+                        .talks
+                        .get(&own.topic)
+                        .is_some_and(|talk| talk.people.contains(&reader))
+                    {
                         waiting.extend(own.event_ids());
                     }
                 }

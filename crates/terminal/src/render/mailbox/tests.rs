@@ -217,9 +217,7 @@ fn only_a_talk_with_a_mailbox_that_has_not_opened_is_said_to_need_no_meeting() {
     let mailbox = on(vec![ready("one.example")]);
     assert_eq!(
         said(&mailbox, Standing::Waiting).as_deref(),
-        Some(
-            "If jun uses the mailbox too, you need not be online together. With kukuri 0.3.0, you must be once."
-        )
+        Some("If jun uses the mailbox too, you need not be online together to start.")
     );
     assert_eq!(said(&mailbox, Standing::In), None);
     assert_eq!(said(&MailboxView::default(), Standing::Waiting), None);

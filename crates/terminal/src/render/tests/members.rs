@@ -29,10 +29,10 @@ fn arrivals_say_how_and_how_fast() {
         Some((PathKind::None, Some(3))),
         "found 3f3f3f3f in 0.9 s, known from before",
     );
-    assert_eq!(peer_left(peer, 1), "3f3f3f3f left");
+    assert_eq!(peer_left(peer, 1), "3f3f3f3f is no longer connected");
     assert_eq!(
         peer_left(peer, 0),
-        "3f3f3f3f left, nobody else is here now; kukuri keeps looking"
+        "3f3f3f3f is no longer connected, and nobody else is here; kukuri keeps looking"
     );
     assert_eq!(fetched(peer, 1), "fetched 1 missed message from 3f3f3f3f");
     assert_eq!(
