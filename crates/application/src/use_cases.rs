@@ -53,6 +53,7 @@ pub mod profile;
 pub(crate) mod recovery;
 pub mod rescue;
 pub(crate) mod scope;
+pub(crate) mod shared_texts;
 pub(crate) mod talks;
 pub(crate) mod timer;
 pub(crate) mod topic_views;

@@ -116,7 +116,9 @@ pub use preferences::{Changed, NotificationView, NotifyLevel, TopicPreferences};
 pub use presence::{PersonPresence, PresenceView, ReadView, TypingView};
 pub use process::ProcessView;
 pub use timer::TimerView;
-pub use topics::{LeavePreview, LeftTopicView, LimitsView, LinkPreview, NamedTopic, SyncView};
+pub use topics::{
+    LeavePreview, LeftTopicView, LimitsView, LinkPreview, NamedTopic, SharedTextView, SyncView,
+};
 
 /// An event that the subscribers of a topic get.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -916,15 +918,23 @@ pub struct TopicView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub circle_id: Option<TopicId>,
-    /// The title to show: the user's nickname for it, or else its name as it was spelled. For a direct message, the
-    /// nickname or name of the other person.
+    /// The title to show: the user's nickname for it, or else the title that an admin has set, or else its name as it
+    /// was spelled. For a direct message, the nickname or name of the other person.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub title: Option<String>,
-    /// The name that its founder gave it, if the title is another one.
+    /// The title that the other members see, if the user has chosen another one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub original_title: Option<String>,
+    /// The title that an admin has given a private topic; absent if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub shared_title: Option<Box<SharedTextView>>,
+    /// The description that an admin has given a private topic; absent if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub description: Option<Box<SharedTextView>>,
     /// Which posts cause a notification unless it is muted: the user's choice, or the default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]

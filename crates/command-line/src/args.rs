@@ -1055,6 +1055,7 @@ mod mailbox;
 mod messages;
 mod quotes;
 mod shared;
+mod shared_texts;
 mod shell;
 mod timer;
 mod topics;
@@ -1081,6 +1082,7 @@ pub use identity::{ExportArgs, IdentityArgs, IdentityCommand, ImportArgs, NameAr
 pub use mailbox::MailboxArgs;
 pub use messages::{ForwardArgs, NoteArgs, PinArgs};
 pub use quotes::QuoteArgs;
+pub use shared_texts::SharedTextArgs;
 pub use shell::{ShellCommand, ShellLine};
 pub use timer::TimerArgs;
 pub use topics::{

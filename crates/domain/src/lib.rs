@@ -25,6 +25,7 @@ pub mod presence;
 pub mod roster;
 pub mod search;
 mod secret_text;
+pub mod shared_text;
 mod text_form;
 pub mod time;
 pub mod timer;

@@ -19,7 +19,10 @@ pub const PROFILE_NAME_CHARS_MAX: usize = 64;
 /// Greatest length of what an author tells about themselves, in characters.
 pub const PROFILE_ABOUT_CHARS_MAX: usize = 500;
 
-/// Greatest length of the description on a founder's page, in characters.
+/// Greatest length of the title that an admin gives a private topic, in characters.
+pub const TOPIC_TITLE_CHARS_MAX: usize = 64;
+
+/// Greatest length of the description on a founder's page or of a private topic, in characters.
 pub const PAGE_DESCRIPTION_CHARS_MAX: usize = 2_000;
 
 /// Greatest number of posts that a founder's page pins.

@@ -33,6 +33,7 @@ mod rescue;
 mod safety_words;
 mod seen;
 mod sent;
+pub mod shared_texts;
 mod standing;
 mod sync;
 mod talks;

@@ -55,8 +55,23 @@ export const frameEn = {
   inStep: "up to date",
   catchingUp: "syncing",
 
+  // The title and the description that an admin sets for all members.
+  shared: {
+    edit: "Edit title and description",
+    title: "Title",
+    help: "All members see the title and the description.",
+    helpWithNickname: (name: string) =>
+      `All members see the title and the description. For you, the topic is still called ${name}.`,
+    description: "Description",
+    staysWithTimer: "The title and the description do not disappear as messages do.",
+    titleBy: (name: string) => `${name} set the title.`,
+    descriptionBy: (name: string) => `${name} wrote the description.`,
+    failed: "Could not save the change",
+  },
+
   rename: {
     do: "Rename",
+    forMe: "Rename for me",
     title: (name: string) => `Rename ${name}`,
     label: "New name",
     help: "Only you see this name.",

@@ -45,8 +45,22 @@ export const frameJa: typeof frameEn = {
   inStep: "同期済み",
   catchingUp: "同期中",
 
+  shared: {
+    edit: "タイトルと説明を編集",
+    title: "タイトル",
+    help: "タイトルと説明は、メンバー全員に表示されます。",
+    helpWithNickname: (name) =>
+      `タイトルと説明は、メンバー全員に表示されます。自分の画面では、呼び名の ${name} のままです。`,
+    description: "説明",
+    staysWithTimer: "メッセージが消えても、タイトルと説明は消えません。",
+    titleBy: (name) => `${name} さんがタイトルを設定しました。`,
+    descriptionBy: (name) => `${name} さんが説明を書きました。`,
+    failed: "変更を保存できませんでした",
+  },
+
   rename: {
     do: "呼び名を変更",
+    forMe: "自分用の呼び名を変更",
     title: (name) => `${name} の呼び名を変更`,
     label: "新しい呼び名",
     help: "この名前は自分だけに表示されます。",

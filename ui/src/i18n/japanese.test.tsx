@@ -185,7 +185,7 @@ it.each([FAMILY, KEN_TALK])("the conversation %s and its rename: all Japanese", 
   await screen.findByText(/^(元の名前|本人の表示名)/, { selector: ".panel-identity p" });
   await screen.findByText("1月は第9章から？", { ignore: false });
   await user.click(document.querySelector(".head-topic [aria-haspopup=menu]") as HTMLElement);
-  await user.click(screen.getByRole("menuitem", { name: "呼び名を変更" }));
+  await user.click(screen.getByRole("menuitem", { name: "自分用の呼び名を変更" }));
   expect(english()).toEqual([]);
 });
 

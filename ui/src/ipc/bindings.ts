@@ -3574,6 +3574,14 @@ export type SettingsChange = {
   app_url?: string;
 };
 
+/** The title or the description of a private topic, which all members see. */
+export type SharedTextView = {
+  /** The text, which is never empty. */
+  text: string;
+  /** The admin who set it. */
+  by: AuthorView;
+};
+
 /** What the window shows of all settings. */
 export type SettingsView = {
   /**
@@ -4007,12 +4015,16 @@ export type TopicView = {
   /** The id of the circle topic, which has only the events of the people whom that founder has approved. */
   circle_id?: TopicId;
   /**
-   * The title to show: the user's nickname for it, or else its name as it was spelled. For a direct message, the
-   * nickname or name of the other person.
+   * The title to show: the user's nickname for it, or else the title that an admin has set, or else its name as it
+   * was spelled. For a direct message, the nickname or name of the other person.
    */
   title?: string;
-  /** The name that its founder gave it, if the title is another one. */
+  /** The title that the other members see, if the user has chosen another one. */
   original_title?: string;
+  /** The title that an admin has given a private topic; absent if there is none. */
+  shared_title?: SharedTextView;
+  /** The description that an admin has given a private topic; absent if there is none. */
+  description?: SharedTextView;
   /** Which posts cause a notification unless it is muted: the user's choice, or the default. */
   notify?: NotifyLevel;
   /** The newest post that is not deleted. Only the request `topic.list` fills it, and only for a private topic. */
@@ -4728,6 +4740,11 @@ export type Requests = {
    */
   "topic.revoke": { args: { topic: TopicRef; invite: EventId | null; since: EventId | null }; result: null };
   /**
+   * As an admin, sets the description of a private topic. An empty text removes it. Returns `None` if that changes
+   * nothing.
+   */
+  "topic.set_description": { args: { topic: TopicRef; text: string }; result: SentView | null };
+  /**
    * Gives a topic a title on all devices of this person, or removes it. For a direct message, it sets the other
    * person's nickname.
    */
@@ -4742,6 +4759,11 @@ export type Requests = {
    * ever. Returns `None` if that changes nothing.
    */
   "topic.set_timer": { args: { topic: TopicRef; duration_ms: number }; result: SentView | null };
+  /**
+   * As an admin, sets the title of a private topic that all members see. An empty text removes it. The topic's name
+   * stays the same. Returns `None` if that changes nothing.
+   */
+  "topic.set_title": { args: { topic: TopicRef; text: string }; result: SentView | null };
   /** Stops waiting for a member of `topic` to join the recreated topic that has replaced it. */
   "topic.skip": { args: { topic: TopicRef; person: AuthorId }; result: RemadeView };
   /**
@@ -4936,9 +4958,11 @@ export const METHODS: readonly string[] = [
   "topic.return",
   "topic.return_alone",
   "topic.revoke",
+  "topic.set_description",
   "topic.set_nickname",
   "topic.set_preferences",
   "topic.set_timer",
+  "topic.set_title",
   "topic.skip",
   "topic.stay",
   "topic.trust_clock",
@@ -5102,9 +5126,11 @@ export const BROWSER_METHODS: readonly string[] = [
   "topic.preferences",
   "topic.remove",
   "topic.revoke",
+  "topic.set_description",
   "topic.set_nickname",
   "topic.set_preferences",
   "topic.set_timer",
+  "topic.set_title",
   "topic.stay",
   "topic.trust_clock",
   "topic.unconfirmed",

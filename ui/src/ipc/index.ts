@@ -203,6 +203,10 @@ export const post = (
   id?: string,
   timer_ms: number | null = null,
 ) => call("post", { topic: ref(topic), text, reply_to, timer_ms }, id);
+export const setTitle = (topic: TopicId, text: string) =>
+  call("topic.set_title", { topic: ref(topic), text });
+export const setDescription = (topic: TopicId, text: string) =>
+  call("topic.set_description", { topic: ref(topic), text });
 export const setTimer = (topic: TopicId, duration_ms: number) =>
   call("topic.set_timer", { topic: ref(topic), duration_ms });
 export const dismissTimerNotices = (topic: TopicId, change: string | null, unconfirmed: number) =>

@@ -82,6 +82,7 @@ mod talks;
 mod terminal;
 mod tickets;
 mod timer;
+mod titles;
 mod transfer;
 mod trust;
 mod twice;

@@ -33,7 +33,7 @@
 
 use kukuri_domain::{
     AuthorId, DeviceId, EntryKey, EventId, EventRef, FileId, PeerId, TopicId, TopicName, TopicRef,
-    UnixMs, circle::Word, mailbox::RelayUrl,
+    UnixMs, circle::Word, mailbox::RelayUrl, shared_text::SharedText,
 };
 use kukuri_protocol::membership::Command;
 use zeroize::Zeroizing;
@@ -228,6 +228,23 @@ requests! {
         #[serde(default)] nickname: Option<String>,
     } -> TopicView,
     pub fn set_topic_nickname = local.node()?.set_topic_nickname(&topic, nickname.as_deref());
+
+    /// As an admin, sets the title of a private topic that all members see. An empty text removes it. The topic's name
+    /// stays the same. Returns `None` if that changes nothing.
+    ///
+    /// # Errors
+    /// [`Code::Usage`] unless it is one short line; [`Code::NotPrivate`]; [`Code::Refused`] in a direct message, and
+    /// if this person is no admin; those of [`post`](Self::post).
+    "topic.set_title" [Window, Browser] TopicSetTitle { topic: TopicRef, text: String } -> Option<SentView>,
+    pub fn set_title = local.node()?.set_shared_text(&topic, SharedText::Title, &text);
+
+    /// As an admin, sets the description of a private topic. An empty text removes it. Returns `None` if that changes
+    /// nothing.
+    ///
+    /// # Errors
+    /// [`Code::TooLong`]; otherwise those of [`set_title`](Self::set_title).
+    "topic.set_description" [Window, Browser] TopicSetDescription { topic: TopicRef, text: String } -> Option<SentView>,
+    pub fn set_description = local.node()?.set_shared_text(&topic, SharedText::Description, &text);
 
     /// Sets how long the new messages of a private topic last, for all members: from a day to four weeks, or with 0 for
     /// ever. Returns `None` if that changes nothing.

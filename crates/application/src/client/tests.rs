@@ -11,6 +11,7 @@ mod late;
 mod reads;
 mod resending;
 mod shared_secret;
+mod shared_texts;
 mod timer;
 mod trust;
 

@@ -221,6 +221,13 @@ fn list_locked_out(roster: &Roster, left: &[AuthorView]) -> Vec<AuthorView> {
     left.iter().filter(is_locked_out).cloned().collect()
 }
 
+/// The people who are owners or admins now.
+pub(crate) fn admins(roster: &Roster) -> Vec<AuthorId> {
+    let members = members(roster).members.into_iter();
+    let admins = members.filter(|member| member.role != Role::Member);
+    admins.map(|admin| admin.author.pubkey).collect()
+}
+
 /// The people who have entered with the owner key, even if they are no longer members: the founder, and whoever used a
 /// file with that key. The set only grows.
 pub(crate) fn owners(roster: &Roster) -> BTreeSet<AuthorId> {

@@ -1,10 +1,15 @@
 //! The keys in a topic's key-value store under which kukuri keeps facts about the topic itself.
 //!
-//! They hold the spelling of its name, a proposal for a mailbox, its timer for disappearing messages, and the links
-//! between two topics if the owner has replaced one by the other after a theft. Lists of entries and the events for
-//! subscribers leave them out.
+//! They hold the spelling of its name, its title and description, a proposal for a mailbox, its timer for disappearing
+//! messages, and the links between two topics if the owner has replaced one by the other after a theft. Lists of
+//! entries and the events for subscribers leave them out.
 
-use kukuri_domain::{EntryKey, mailbox::PROPOSAL_KEY, timer::TIMER_KEY};
+use kukuri_domain::{
+    EntryKey,
+    mailbox::PROPOSAL_KEY,
+    shared_text::{DESCRIPTION_KEY, TITLE_KEY},
+    timer::TIMER_KEY,
+};
 
 use super::topic_names::SPELLING_KEY;
 
@@ -17,5 +22,14 @@ pub(crate) const NOTICE_KEY: &str = ".kukuri/replaced";
 
 /// Whether a write to this key changes the view of its topic.
 pub(crate) fn describes_topic(key: &EntryKey) -> bool {
-    [SPELLING_KEY, PROPOSAL_KEY, OFFER_KEY, NOTICE_KEY, TIMER_KEY].contains(&key.as_str())
+    [
+        SPELLING_KEY,
+        TITLE_KEY,
+        DESCRIPTION_KEY,
+        PROPOSAL_KEY,
+        OFFER_KEY,
+        NOTICE_KEY,
+        TIMER_KEY,
+    ]
+    .contains(&key.as_str())
 }

@@ -7,6 +7,7 @@
 //!
 //! Must never call a use case such as `posts` or `members`, because they call this module.
 
+mod shared_texts;
 mod titles;
 
 use kukuri_domain::{TopicRef, topic::Visibility};
@@ -134,6 +135,7 @@ impl Stored {
         let names = preferences.names().await?;
         // These are the user's choices of when each topic notifies them.
         let choices = preferences.choices().await?;
+        let mut shared_texts = self.load_shared_texts(&groups, &names).await?;
         self.cache_founded_names(&topics, &groups).await?;
 
         let mut views = Vec::new();
@@ -155,8 +157,9 @@ impl Stored {
                 Some(founder) => Some(self.get_author(*founder).await?),
                 None => None,
             };
+            let texts = shared_texts.remove(&topic.id).unwrap_or_default();
             let (original, chosen) = self
-                .find_titles(&topic, talk.as_ref(), founder.is_some(), &names)
+                .find_titles(&topic, talk.as_ref(), founder.is_some(), &texts, &names)
                 .await?;
             let title = chosen.unwrap_or_else(|| original.clone());
             let founding = self.founded_names.get(topic.id);
@@ -167,6 +170,7 @@ impl Stored {
                 moves,
                 mailbox: mailboxes.remove(&topic.id),
                 timer: timers.remove(&topic.id).unwrap_or_default(),
+                texts,
                 original_title: (original != title).then_some(original),
                 title: Some(title),
                 notify: Some(choices.level(topic.id, topic.visibility)),

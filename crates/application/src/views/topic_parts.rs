@@ -9,8 +9,8 @@ use kukuri_domain::{
 
 use super::{
     AuthorView, Counters, FlowView, InStepView, LimitsView, MailboxView, NotifyLevel,
-    OutOfStepView, ReplacedView, ReplacesView, StalledView, Standing, TalkView, TimerView,
-    TopicView,
+    OutOfStepView, ReplacedView, ReplacesView, SharedTextView, StalledView, Standing, TalkView,
+    TimerView, TopicView,
 };
 use crate::ports::TopicSummary;
 
@@ -52,7 +52,17 @@ pub(crate) struct TopicDetails {
     pub timer: TimerDetails,
     pub title: Option<String>,
     pub original_title: Option<String>,
+    pub texts: SharedTexts,
     pub notify: Option<NotifyLevel>,
+}
+
+/// The title and the description that admins have given a private topic.
+#[derive(Default)]
+pub(crate) struct SharedTexts {
+    pub title: Option<Box<SharedTextView>>,
+    pub description: Option<Box<SharedTextView>>,
+    /// Whether another of the user's topics has that title as its own title or name.
+    pub has_namesake: bool,
 }
 
 /// The links between the old and the new topic, after an owner has recreated a private topic.
@@ -98,6 +108,8 @@ impl TopicView {
             expired_unconfirmed: details.timer.expired_unconfirmed,
             title: details.title,
             original_title: details.original_title,
+            shared_title: details.texts.title,
+            description: details.texts.description,
             notify: details.notify,
             // Only the list of topics shows the last post, so only that request reads it.
             last_post: None,

@@ -4,7 +4,7 @@
 
 use std::fmt;
 
-use kukuri_domain::{EventId, TopicId, TopicName, TopicRef};
+use kukuri_domain::{EventId, TopicId, TopicName, TopicRef, shared_text::SharedText};
 use serde::{Deserialize, Serialize};
 
 use super::{AuthorView, TopicView};
@@ -24,6 +24,16 @@ pub struct LinkPreview {
     pub post: Option<EventId>,
 }
 
+/// The title or the description of a private topic, which all members see.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct SharedTextView {
+    /// The text, which is never empty.
+    pub text: String,
+    /// The admin who set it.
+    pub by: AuthorView,
+}
+
 /// A topic's id and name, for a front end that refers to the topic again later.
 ///
 /// It prints as the name, but requests use the id, because the name may pass to another topic meanwhile.
@@ -39,6 +49,14 @@ impl TopicView {
     /// The lifetime of new messages; 0 without a timer.
     pub fn timer_ms(&self) -> u64 {
         self.timer.as_ref().map_or(0, |timer| timer.duration_ms)
+    }
+
+    /// The title or the description that an admin has set.
+    pub fn shared_text(&self, which: SharedText) -> Option<&SharedTextView> {
+        match which {
+            SharedText::Title => self.shared_title.as_deref(),
+            SharedText::Description => self.description.as_deref(),
+        }
     }
 
     /// Its id and name.

@@ -14,6 +14,7 @@ use super::{
     files::{PhotoArgs, TOPIC_PHOTO_EXAMPLES},
     mailbox::{MAILBOX_EXAMPLES, MailboxArgs},
     shared,
+    shared_texts::{DESCRIPTION_EXAMPLES, SharedTextArgs, TITLE_EXAMPLES},
     timer::{TIMER_EXAMPLES, TimerArgs},
 };
 
@@ -148,6 +149,18 @@ pub enum TopicCommand {
         #[arg(help = pick("Its new name", "新しい名前"))]
         name: String,
     },
+    #[command(about = pick(
+        "Show or set the title that all members of a private topic see",
+        "非公開トピックのメンバー全員に見えるタイトルを表示、設定する",
+    ))]
+    #[command(after_help = TITLE_EXAMPLES)]
+    Title(SharedTextArgs),
+    #[command(about = pick(
+        "Show or set the description of a private topic",
+        "非公開トピックの説明を表示、設定する",
+    ))]
+    #[command(after_help = DESCRIPTION_EXAMPLES)]
+    Description(SharedTextArgs),
     #[command(about = pick(
         "Set or remove the photo of a private topic",
         "非公開トピックの写真を設定する、または外す",
@@ -623,9 +636,9 @@ const ERASE_EXAMPLES: AfterHelp = AfterHelp(&[
 const RENAME_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "Your other devices get the new name. The other members keep theirs, and invites carry the name that\n\
-         the founder gave.",
+         the founder gave. To change what all members see, use 'kukuri topic title'.",
         "自分のほかのデバイスでも新しい名前になります。ほかのメンバーの側では変わりません。\n\
-         招待には、作った人が付けた名前が入ります。",
+         招待には、作った人が付けた名前が入ります。全員の表示を変えるには、kukuri topic title を使います。",
     ),
     Examples(&["kukuri topic create club", "kukuri topic rename club choir"]),
 ]);

@@ -4,11 +4,12 @@ mod erasing;
 mod leaving;
 pub mod links;
 mod mailbox;
+mod shared_texts;
 mod timer;
 
 use std::path::Path;
 
-use kukuri_domain::{TopicKeys, TopicName, TopicRef, topic::Visibility};
+use kukuri_domain::{TopicKeys, TopicName, TopicRef, shared_text::SharedText, topic::Visibility};
 use kukuri_node::{Client, Failure};
 use kukuri_terminal::{console::Console, language::say, render};
 use kukuri_wiring::Need;
@@ -46,6 +47,10 @@ pub async fn run(args: &ProfileArgs, command: &TopicCommand) -> Result<(), Failu
         TopicCommand::Erase { topic, yes } => erasing::erase(args, topic, *yes).await,
         TopicCommand::Photo { topic, photo } => photos::run(args, Some(topic), photo).await,
         TopicCommand::Rename { topic, name } => rename(args, topic, name).await,
+        TopicCommand::Title(options) => shared_texts::run(args, SharedText::Title, options).await,
+        TopicCommand::Description(options) => {
+            shared_texts::run(args, SharedText::Description, options).await
+        }
         TopicCommand::Create {
             name,
             from: Some(from),

@@ -17,6 +17,7 @@ use kukuri_application::{
 use kukuri_domain::{
     AuthorId, Epoch, PeerId, UnixMs,
     peer::{ConnectionState, PeerSpec},
+    shared_text::SharedText,
     topic::Visibility,
 };
 use kukuri_node::{
@@ -29,6 +30,7 @@ use super::{
     figures::{ago, duration, table},
     grouped,
     members::named,
+    shared_texts::{self, with_title},
     talks::{after_talk, name_of_talk, new_lines, talk_state},
     words,
 };
@@ -68,7 +70,8 @@ pub fn topic_intro(topic: &TopicView) -> String {
             "非公開トピック: 招待された人だけが参加できます"
         ),
     };
-    format!("#{}  {meaning}", topic.name)
+    let name = with_title(format!("#{}", topic.name), topic);
+    format!("{name}  {meaning}")
 }
 
 /// The second line: who you are.
@@ -302,7 +305,7 @@ pub fn topics(topics: &[TopicView], now: UnixMs) -> String {
     ]];
     rows.extend(topics.iter().map(|topic| {
         [
-            name_with_kind(topic),
+            with_title(name_with_kind(topic), topic),
             match stays_out(topic) {
                 Some(standing) => language::standing(standing),
                 None => talk_state(topic)
@@ -403,6 +406,8 @@ pub fn topic(topic: &TopicView, now: UnixMs) -> String {
             super::community::name_and_key(founder),
         ));
     }
+    lines.extend(shared_texts::describe(topic, SharedText::Title));
+    lines.extend(shared_texts::describe(topic, SharedText::Description));
     lines.join("\n")
 }
 

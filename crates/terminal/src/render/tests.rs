@@ -446,6 +446,8 @@ pub(crate) fn topic() -> TopicView {
         circle_id: None,
         title: None,
         original_title: None,
+        shared_title: None,
+        description: None,
         notify: None,
         last_post: None,
         state: Some(ConnectionState::Joined),

@@ -27,9 +27,9 @@ use kukuri_application::{
         Outcome, OwnDeviceView, OwnDevicesView, PairedLinesView, PairingOffer, ParentState,
         ParentView, PeerView, PersonView, PostView, ProcessView, ProfileView, ProgressView,
         QuoteView, ReactionView, ReceiptsView, RecipientView, RelayView, RemovedDeviceView,
-        RepliesView, RequestView, Role, SourceReasons, SourceState, SourceView, StalledView,
-        Standing, StatusView, Step, StillInView, TicketPreview, TicketView, TimerView, TopicEvent,
-        TopicView, TrafficView,
+        RepliesView, RequestView, Role, SharedTextView, SourceReasons, SourceState, SourceView,
+        StalledView, Standing, StatusView, Step, StillInView, TicketPreview, TicketView, TimerView,
+        TopicEvent, TopicView, TrafficView,
     },
 };
 use kukuri_bridge::{AppError, news::NewsBatch, start::AppState, start::KeyStep};
@@ -433,6 +433,12 @@ fn topic(state: Option<ConnectionState>) -> TopicView {
             missed_posts: vec![EventId([5; 32])],
         })
     });
+    let shared_text = (!is_known).then(|| {
+        Box::new(SharedTextView {
+            text: "Sato Family".to_owned(),
+            by: author(None),
+        })
+    });
     TopicView {
         name: "lobby".parse().expect("a name"),
         id: TopicId([3; 32]),
@@ -455,6 +461,8 @@ fn topic(state: Option<ConnectionState>) -> TopicView {
         circle_id: None,
         title: is_known.then(|| "Hall".to_owned()),
         original_title: is_known.then(|| "Lobby".to_owned()),
+        shared_title: shared_text.clone(),
+        description: shared_text,
         notify: is_known.then_some(NotifyLevel::Mine),
         last_post: (!is_known).then(|| Box::new(bare_post())),
         state,

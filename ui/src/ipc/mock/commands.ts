@@ -49,6 +49,7 @@ const BLOCKED = {
 
 const noFounders = () => fail("refused", "the mock has no founders");
 const noTimers = () => fail("refused", "the mock has no timers");
+const noTitles = () => fail("refused", "the mock has no shared titles");
 const noServers = () => fail("refused", "the mock has no servers");
 
 export function answersOf(world: World): Answers {
@@ -352,6 +353,8 @@ export function answersOf(world: World): Answers {
     "mailbox.drop": noServers,
     "mailbox.replace": noServers,
     "mailbox.dismiss": noServers,
+    "topic.set_title": noTitles,
+    "topic.set_description": noTitles,
     "topic.set_timer": noTimers,
     "topic.dismiss_timer_notices": noTimers,
     "topic.trust_clock": noTimers,

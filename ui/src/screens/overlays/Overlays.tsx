@@ -42,6 +42,7 @@ import { PostDetails } from "./PostDetails";
 import { QuoteDialog } from "./QuoteDialog";
 import { RenamePersonDialog, RenameTopicDialog } from "./RenameDialog";
 import { Shortcuts } from "./Shortcuts";
+import { TitleDialog } from "./TitleDialog";
 
 export function Overlays() {
   const { overlay, setOverlay } = useView();
@@ -110,6 +111,7 @@ export function Overlays() {
     case "erase":
     case "export":
     case "rename":
+    case "title":
     case "invite":
     case "remove":
     case "removed":
@@ -185,6 +187,7 @@ type TopicOverlayProps = {
         | "erase"
         | "export"
         | "rename"
+        | "title"
         | "invite"
         | "remove"
         | "removed"
@@ -209,6 +212,8 @@ function TopicOverlay({ overlay, onClose }: TopicOverlayProps) {
       return <ExportDialog topic={topic} onClose={onClose} />;
     case "rename":
       return <RenameTopicDialog topic={topic} taken={overlay.taken} onClose={onClose} />;
+    case "title":
+      return <TitleDialog key={topic.id} topic={topic} onClose={onClose} />;
     case "invite":
       return <InviteDialog topic={topic} onClose={onClose} />;
     case "remove":

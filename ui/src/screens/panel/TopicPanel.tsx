@@ -21,6 +21,7 @@ import { NotifyButton } from "./NotifyButton";
 import { OnlinePeople } from "./OnlinePeople";
 import { PanelLinks } from "./PanelLinks";
 import { PanelPicture } from "./PanelPicture";
+import { SharedTexts } from "./SharedTexts";
 import { SharedTopics } from "./SharedTopics";
 
 const ICON = { size: 14, strokeWidth: 2, "aria-hidden": true } as const;
@@ -43,7 +44,10 @@ export function TopicPanel({ topic, own, onClose }: TopicPanelProps) {
   const people = isNotes(topic) ? null : topic.talk !== undefined ? (
     <SharedTopics person={topic.talk.with} />
   ) : topic.visibility === "private" ? (
-    <Members topic={topic} own={own} />
+    <>
+      <SharedTexts topic={topic} />
+      <Members topic={topic} own={own} />
+    </>
   ) : (
     <>
       <CommunitySection topic={topic} own={own} />

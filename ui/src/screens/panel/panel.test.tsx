@@ -29,7 +29,7 @@ const members = () => [...document.querySelectorAll("[data-person]")].map((one) 
 
 async function rename(user: Awaited<ReturnType<typeof openFamily>>["user"]): Promise<void> {
   await user.click(header().getByRole("button", { name: "More" }));
-  await user.click(screen.getByRole("menuitem", { name: "Rename" }));
+  await user.click(screen.getByRole("menuitem", { name: "Rename for me" }));
 }
 
 describe("a private topic", () => {

@@ -74,7 +74,7 @@ describe("two topics of one name", () => {
 it("renames the topic on screen, which keeps its draft and its posts", async () => {
   const { user, mock, choose } = await openPrivate();
   await user.keyboard("half a");
-  await choose("Rename");
+  await choose("Rename for me");
   await user.keyboard("home{Enter}");
   await screen.findByRole("heading", { level: 1, name: /home/ });
   expect(document.title).toMatch(/home – kukuri$/);

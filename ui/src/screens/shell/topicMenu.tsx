@@ -16,6 +16,7 @@ import {
   PinOff,
   ScrollText,
   Timer,
+  Type,
   UserPlus,
 } from "lucide-react";
 import { copyText } from "../../components/clipboard";
@@ -31,6 +32,7 @@ import { markTopicRead } from "../../stores/posts/actions";
 import { isTouch } from "../../stores/app/device";
 import { muteTopic } from "../../stores/topics/preferences";
 import { isMovable, moved, useArrangement } from "../../stores/topics/arrangement";
+import { useRoster } from "../../stores/private/roster";
 import { useTopics } from "../../stores/topics/topics";
 import { useView, type Overlay } from "../../stores/app/view";
 
@@ -57,7 +59,7 @@ function renameAndLeave(topic: TopicView, t: Text): MenuItem[] {
   const leave = item("leave", t.leaveTopic, LogOut, opens({ kind: "leave", topic: topic.id }));
   if (isNotes(topic)) return [{ ...leave, isDanger: true }];
   return [
-    item("rename", t.frame.rename.do, Pencil, () => {
+    item("rename", t.frame.rename.forMe, Pencil, () => {
       askForName(topic);
     }),
     { ...leave, isDanger: true },
@@ -73,6 +75,9 @@ export function headerMenu(topic: TopicView, t: Text): MenuItem[] {
       item("invite", t.private.inviteSomebody, UserPlus, open("invite")),
       item("changes", t.private.changes, ScrollText, open("changes")),
     );
+  }
+  if (takesInvites(topic) && useRoster.getState().rosters[topic.id]?.access === "admin") {
+    items.push(item("title", t.frame.shared.edit, Type, opens({ kind: "title", topic: topic.id })));
   }
   if (isMember(topic)) items.push(item("key", t.private.newKey, KeyRound, open("new-key")));
   if (canHaveTimer(topic)) items.push(item("timer", t.timer.title, Timer, open("timer")));

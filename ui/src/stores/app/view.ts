@@ -60,6 +60,8 @@ export type Overlay =
   | { kind: "leave"; topic: TopicId }
   /** With `taken` if the topic is new, and the user has another one of that name. */
   | { kind: "rename"; topic: TopicId; taken?: string }
+  /** Sets the title and the description that all members see. */
+  | { kind: "title"; topic: TopicId }
   | { kind: "export"; topic: TopicId }
   /** Asks whether a request to talk may go through a public topic after a theft. */
   | { kind: "through-public"; person: AuthorView; text: string }

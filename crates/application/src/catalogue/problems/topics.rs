@@ -4,7 +4,10 @@
 
 use kukuri_domain::{
     TopicName, TopicRef,
-    limits::{SHARED_SECRET_CHARS_MAX, SHARED_SECRET_CHARS_MIN, TOPIC_NAME_CHARS_MAX},
+    limits::{
+        SHARED_SECRET_CHARS_MAX, SHARED_SECRET_CHARS_MIN, TOPIC_NAME_CHARS_MAX,
+        TOPIC_TITLE_CHARS_MAX,
+    },
 };
 
 use super::{MemberRemedy, MisplacedSecret, TalkRemedy};
@@ -28,6 +31,12 @@ problems! {
             "this is {found}, not a topic name",
             "これは{found}で、トピックの名前ではありません",
             remedy = MemberRemedy::for_secret(*found);
+        BadTitle => Usage,
+            "a title is one line of at most {TOPIC_TITLE_CHARS_MAX} characters",
+            "タイトルは {TOPIC_TITLE_CHARS_MAX} 文字までの 1 行にしてください";
+        TitleOfDirectMessage => Refused,
+            "direct messages and notes cannot have a title or a description",
+            "ダイレクトメッセージとメモには、タイトルや説明を付けられません";
         InvalidTopicId => Usage,
             "after 'id:' 8 to 64 hexadecimal digits are expected",
             "'id:' の後には 8 から 64 桁の 16 進数が必要です",

@@ -32,6 +32,8 @@ pub(crate) fn alone() -> ExplainView {
         circle_id: None,
         title: None,
         original_title: None,
+        shared_title: None,
+        description: None,
         notify: None,
         last_post: None,
         state: Some(ConnectionState::Alone),

@@ -26,7 +26,7 @@ use crate::{
     catalogue::problems::AttachmentProblem,
     engine::{TopicHandle, members},
     ports::{Crop, FileChange, FileKey, RecordKey},
-    views::{Changed, NodeEvent, PersonPhoto, PhotosView, Role, Standing, TopicEvent, TopicPhoto},
+    views::{Changed, NodeEvent, PersonPhoto, PhotosView, Standing, TopicEvent, TopicPhoto},
 };
 
 /// The placeholder topic under which a profile photo that was set on this device is stored.
@@ -443,13 +443,7 @@ async fn admins(topic: &TopicHandle) -> Vec<AuthorId> {
     let Some(group) = topic.group() else {
         return Vec::new();
     };
-    let members = members::members(&group.roster().await.unwrap_or_default())
-        .members
-        .into_iter();
-    members
-        .filter(|member| member.role != Role::Member)
-        .map(|member| member.author.pubkey)
-        .collect()
+    members::admins(&group.roster().await.unwrap_or_default())
 }
 
 /// Whether the topic is private, and this device is one of its members.

@@ -16,13 +16,7 @@ impl Local {
     ///
     /// Returns `None` for a public topic, and if the membership log is damaged.
     pub(crate) async fn load_roster(&self, id: TopicId) -> Result<Option<Roster>, Failure> {
-        if let Some(node) = self.running()
-            && let Some(roster) = node.engine.running_roster(id).await
-        {
-            return Ok(Some(roster));
-        }
-        let group = self.stored().book.group(id).await?;
-        Ok(group.and_then(|group| self.stored().read_roster(group)))
+        self.stored().load_roster(id).await
     }
 
     /// The id and the roster of a private topic, joined or left.
@@ -41,6 +35,17 @@ impl Local {
 }
 
 impl Stored {
+    /// Like [`Local::load_roster`], for a caller that has only the database.
+    pub(crate) async fn load_roster(&self, id: TopicId) -> Result<Option<Roster>, Failure> {
+        if let Some(engine) = &self.engine
+            && let Some(roster) = engine.running_roster(id).await
+        {
+            return Ok(Some(roster));
+        }
+        let group = self.book.group(id).await?;
+        Ok(group.and_then(|group| self.read_roster(group)))
+    }
+
     /// Builds the roster from a stored membership log. It needs none of the profile's keys.
     pub(crate) fn read_roster(&self, group: StoredGroup) -> Option<Roster> {
         Roster::of_locked(self.profile.author, self.profile.peer_id, group, self.now())

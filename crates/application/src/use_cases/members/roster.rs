@@ -14,7 +14,7 @@ use crate::{
         context::{Local, Running},
         lookup::{people::NameCache, rosters::group_of},
     },
-    views::{LogView, LogWhat, MemberWarning, MembersView, RemovalView, Role},
+    views::{LogView, LogWhat, MemberWarning, MembersView, RemovalView},
 };
 
 impl Local {
@@ -57,9 +57,7 @@ impl Local {
         if roster.has_shared_secret() {
             return Err(TrustProblem::EverybodyIsAdmin { topic: topic.name }.into());
         }
-        let members = members::members(&roster).members.into_iter();
-        let admins = members.filter(|member| member.role != Role::Member);
-        Ok(admins.map(|admin| admin.author.pubkey).collect())
+        Ok(members::admins(&roster))
     }
 
     pub(crate) async fn list_members(&self, topic: &TopicRef) -> Result<MembersView, Failure> {

@@ -1,13 +1,14 @@
 //! The title of a topic, which front ends show in place of its name.
 //!
-//! A name is normalised, so that `Rust` and `rust` are one topic. The *original title* is the name as somebody spelled
-//! it, or the other person's name in a direct message (a *talk*). The user may have chosen another title, such as a
-//! nickname.
+//! A name is normalised, so that `Rust` and `rust` are one topic. The *original title* is the one that an admin has set
+//! for all members, or else the name as somebody spelled it, or the other person's name in a direct message (a *talk*).
+//! The user may have chosen another title, such as a nickname.
 //!
 //! Must never change the name by which requests find a topic.
 
 use kukuri_domain::{EntryKey, TopicId, TopicName, topic::Visibility};
 
+use super::shared_texts::comparable;
 use crate::{
     Failure,
     engine::topic_names::{SPELLING_KEY, spelling_of},
@@ -16,7 +17,10 @@ use crate::{
         preferences::{Named, Names},
         scope::Scope,
     },
-    views::{Standing, TalkView, topic_parts::TopicState},
+    views::{
+        Standing, TalkView,
+        topic_parts::{SharedTexts, TopicState},
+    },
 };
 
 impl Stored {
@@ -26,6 +30,7 @@ impl Stored {
         topic: &TopicState,
         talk: Option<&TalkView>,
         has_founder: bool,
+        texts: &SharedTexts,
         names: &Names,
     ) -> Result<(String, Option<String>), Failure> {
         let name = topic.name.to_string();
@@ -38,8 +43,18 @@ impl Stored {
             // The topic may have another name on this profile than its founder gave it. That counts as a nickname.
             let founded = self.founded_names.get(topic.id);
             let founded = founded.map_or_else(|| topic.name.clone(), |founding| founding.name);
-            let renamed = (founded != topic.name).then_some(name);
-            let original = self.spell_name(topic.id, &founded).await?;
+            let Some(shared) = &texts.title else {
+                let renamed = (founded != topic.name).then_some(name);
+                let original = self.spell_name(topic.id, &founded).await?;
+                return Ok((original, nickname.or(renamed)));
+            };
+            // The user's name for the topic is unique, so it tells two topics of one title apart.
+            let original = if texts.has_namesake && comparable(&shared.text) != name {
+                format!("{} ({name})", shared.text)
+            } else {
+                shared.text.clone()
+            };
+            let renamed = is_chosen(&topic.name, &founded).then_some(name);
             return Ok((original, nickname.or(renamed)));
         }
         // In a community, the spelling that its founder has published comes before the one that the user typed.
@@ -91,4 +106,14 @@ impl Stored {
         });
         Ok(spelling.unwrap_or_else(|| founded.to_string()))
     }
+}
+
+/// Whether the user has chosen `name`. They have not if it is the founder's, even with the number that kukuri adds to a
+/// name that is taken, as in `family-2`.
+fn is_chosen(name: &TopicName, founded: &TopicName) -> bool {
+    let is_numbered = name
+        .as_str()
+        .rsplit_once('-')
+        .is_some_and(|(stem, number)| stem == founded.as_str() && number.parse::<u8>().is_ok());
+    name != founded && !is_numbered
 }

@@ -1,0 +1,39 @@
+//! `kukuri topic title` and `kukuri topic description`.
+
+use crate::{
+    family::{create, named, ok},
+    program::{json_of, run},
+};
+
+#[test]
+fn a_title_and_a_description_are_shown_and_commands_keep_the_name() {
+    let mika = named("mika");
+    create(&mika, "family");
+    let set = ["topic", "title", "family", "Sato Family", "--wait", "0"];
+    let answer = json_of(&mika, &set);
+    assert_eq!(answer["text"], "Sato Family");
+    assert_eq!(answer["by"]["name"], "mika");
+    assert_eq!(answer["changed"], true);
+    let text = "Sundays\nat six\u{1b}[2J";
+    ok(
+        &mika,
+        &["topic", "description", "family", text, "--wait", "0"],
+    );
+
+    let shown = ok(&mika, &["topic", "show", "family"]).out;
+    for part in [
+        "#family \"Sato Family\"",
+        "title, set by mika",
+        "\n  Sundays\n  at six\\x1b[2J",
+    ] {
+        assert!(shown.contains(part), "{shown}");
+    }
+    let two_lines = ["topic", "title", "family", "two\nlines", "--wait", "0"];
+    run(&mut mika.kukuri(&two_lines), "").check(2, &["one line of at most 64"]);
+    let removed = ok(
+        &mika,
+        &["topic", "title", "family", "--undo", "--wait", "0"],
+    )
+    .out;
+    assert!(removed.contains("the topic has no title"), "{removed}");
+}

@@ -1,0 +1,160 @@
+//! Tests of the title and the description that an admin gives a private topic.
+
+use kukuri_domain::{
+    EntryValue,
+    limits::PAGE_DESCRIPTION_CHARS_MAX,
+    shared_text::{DESCRIPTION_KEY, TITLE_KEY},
+    timer::Timer,
+};
+
+use super::*;
+
+const TITLE: &str = "The Kitamuras";
+
+/// A write such as `kv put` makes, without the checks of the request.
+fn raw(key: &str, text: &'static str) -> EntryWrite {
+    let value = EntryValue::Text(text.into());
+    EntryWrite::new(key.parse().expect("a key"), Some(value))
+}
+
+impl Device {
+    async fn set_title(&self, topic: &str, text: &str) {
+        self.client.set_title(name(topic), text).await.expect("set");
+        settle().await;
+    }
+
+    async fn write_raw(&self, write: EntryWrite) {
+        let written = self.client.write_entries(name(FAMILY), vec![write]).await;
+        written.expect("written");
+        settle().await;
+    }
+
+    async fn shown_title(&self, topic: &str) -> String {
+        self.titles(topic).await.0
+    }
+
+    async fn family_description(&self) -> Option<String> {
+        self.topic(FAMILY).await.description.map(|it| it.text)
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn all_members_see_what_an_admin_sets_unless_they_have_a_nickname() {
+    let hub = Hub::new();
+    let [aya, ken, _] = three(&hub).await;
+    aya.found_family(&[&ken]).await;
+    let timed = aya.client.set_timer(name(FAMILY), Timer::DAY.ms()).await;
+    timed.expect("set");
+    let described = aya
+        .client
+        .set_description(name(FAMILY), " Sundays\nat six ");
+    described.await.expect("set");
+    aya.set_title(FAMILY, TITLE).await;
+    assert_eq!(aya.client.set_title(name(FAMILY), TITLE).await, Ok(None));
+
+    assert_eq!(ken.titles(FAMILY).await, (TITLE.to_owned(), None));
+    let shared = ken.topic(FAMILY).await.shared_title.expect("a title");
+    assert_eq!(shared.by.pubkey, aya.client.author());
+    let description = ken.family_description().await;
+    assert_eq!(description.as_deref(), Some("Sundays\nat six"));
+    let query = EntryQuery::first_page(name(FAMILY), "", 10);
+    let listed = ken.client.entries(query).await.expect("listed");
+    assert!(listed.entries.is_empty(), "{listed:?}");
+    let by_title = ken.client.post(name(TITLE), "hi").await;
+    assert_eq!(by_title.expect_err("no name").code, Code::NotJoined);
+
+    let named = ken.client.set_topic_nickname(name(FAMILY), Some("Home"));
+    named.await.expect("set");
+    let expected = ("Home".to_owned(), Some(TITLE.to_owned()));
+    assert_eq!(ken.titles(FAMILY).await, expected);
+    aya.set_title(FAMILY, "").await;
+    assert_eq!(ken.titles(FAMILY).await.1.as_deref(), Some(FAMILY));
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_a_valid_write_of_a_present_admin_counts() {
+    let hub = Hub::new();
+    let [aya, ken, yui] = three(&hub).await;
+    aya.found_family(&[&ken, &yui]).await;
+    aya.set_title(FAMILY, TITLE).await;
+    let refused = ken.client.set_title(name(FAMILY), "Your Bank").await;
+    assert_eq!(refused.expect_err("no admin").code, Code::Refused);
+    ken.write_raw(raw(TITLE_KEY, "Your Bank")).await;
+    yui.write_raw(raw(DESCRIPTION_KEY, "Send money")).await;
+    assert_eq!(aya.shown_title(FAMILY).await, FAMILY);
+    assert_eq!(aya.family_description().await, None);
+
+    let expiring = EntryWrite {
+        ttl_ms: Some(Timer::DAY.ms()),
+        ..raw(TITLE_KEY, TITLE)
+    };
+    for write in [raw(TITLE_KEY, "two\nlines"), expiring] {
+        aya.write_raw(write).await;
+        assert_eq!(yui.shown_title(FAMILY).await, FAMILY);
+    }
+
+    let named = aya.client.name_admin(name(FAMILY), ken.client.author());
+    named.await.expect("named");
+    settle().await;
+    ken.set_title(FAMILY, TITLE).await;
+    assert_eq!(yui.shown_title(FAMILY).await, TITLE);
+    let removed = aya
+        .client
+        .remove_member(name(FAMILY), ken.client.author(), None);
+    removed.await.expect("removed");
+    settle().await;
+    assert_eq!(yui.shown_title(FAMILY).await, FAMILY);
+}
+
+#[tokio::test(start_paused = true)]
+async fn other_kinds_of_topic_and_long_texts_are_refused() {
+    let hub = Hub::new();
+    let [aya, ken, _] = three(&hub).await;
+    aya.found_family(&[]).await;
+    aya.talk(&ken).await;
+    let long = "a".repeat(PAGE_DESCRIPTION_CHARS_MAX + 1);
+    for (topic, text, code) in [
+        ("lobby", "Hall", Code::NotPrivate),
+        ("@ken", "Us", Code::Refused),
+        (FAMILY, long.as_str(), Code::TooLong),
+    ] {
+        let refused = aya.client.set_description(name(topic), text).await;
+        assert_eq!(refused.expect_err("refused").code, code, "{topic}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_title_that_another_topic_has_is_shown_with_the_name() {
+    let aya = Device::new(&Hub::new(), "Aya", None).await;
+    aya.found_family(&[]).await;
+    let founded = aya.client.create_private(name("club")).await;
+    founded.expect("founded");
+    aya.set_title("club", "Kitamura FAMILY").await;
+    assert_eq!(aya.shown_title("club").await, "Kitamura FAMILY (club)");
+    assert_eq!(aya.shown_title(FAMILY).await, FAMILY);
+
+    aya.set_title("club", TITLE).await;
+    assert_eq!(aya.shown_title("club").await, TITLE);
+    aya.set_title(FAMILY, TITLE).await;
+    let alone = aya.client.topic(name("club")).await.expect("joined");
+    assert_eq!(alone.title.as_deref(), Some("The Kitamuras (club)"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_recreated_topic_keeps_the_owners_own_text_but_not_one_that_she_only_copied() {
+    let hub = Hub::new();
+    let [aya, ken, _] = three(&hub).await;
+    aya.found_family(&[&ken]).await;
+    let described = aya.client.set_description(name(FAMILY), "Sundays").await;
+    described.expect("set");
+    ken.write_raw(raw(TITLE_KEY, "Your Bank")).await;
+    let remade = aya.client.remake(name(FAMILY), None, None).await;
+    let new = remade.expect("recreated").topic_id;
+
+    let view = aya.topic(FAMILY).await;
+    assert_eq!((view.id, view.shared_title), (new, None));
+    assert_eq!(aya.family_description().await.as_deref(), Some("Sundays"));
+    aya.set_title(FAMILY, TITLE).await;
+    let shared = aya.topic(FAMILY).await.shared_title.expect("a title");
+    assert_eq!(shared.text, TITLE);
+}

@@ -1,0 +1,96 @@
+//! Reads the title and the description that admins have given private topics.
+//!
+//! `kukuri_domain::shared_text` has the rule by which a write counts. An admin is whoever is one now, so a text stops
+//! counting when its writer leaves or is removed.
+
+use std::collections::BTreeMap;
+
+use kukuri_domain::{
+    EntryKey, TopicId, TopicName,
+    shared_text::{DESCRIPTION_KEY, SharedText, TITLE_KEY},
+    topic::Visibility,
+};
+
+use crate::{
+    Failure,
+    engine::{members, topic_names::is_talk_name},
+    use_cases::{
+        context::Stored,
+        preferences::{Named, Names},
+    },
+    views::{SharedTextView, topic_parts::SharedTexts},
+};
+
+impl Stored {
+    /// Returns the texts of each of `groups`, which are private topics that are not direct messages.
+    pub(super) async fn load_shared_texts(
+        &self,
+        groups: &[TopicId],
+        names: &Names,
+    ) -> Result<BTreeMap<TopicId, SharedTexts>, Failure> {
+        let mut all = BTreeMap::new();
+        for &topic in groups {
+            all.insert(topic, self.find_shared_texts(topic).await?);
+        }
+        if all.values().all(|texts| texts.title.is_none()) {
+            return Ok(all);
+        }
+        // An admin could give a topic the title of another of the user's topics, and so get messages that were meant
+        // for that one. Collect what all topics are called, to find such namesakes.
+        let mut called = Vec::new();
+        for topic in self.book.list_joined().await? {
+            let is_group = topic.visibility == Visibility::Private && !is_talk_name(&topic.name);
+            let title = match all.get(&topic.id) {
+                Some(texts) => texts.title.clone(),
+                None if is_group => self.find_shared_texts(topic.id).await?.title,
+                None => None,
+            };
+            let nickname = names.get(Named::Topic(topic.id));
+            let shown = nickname.or(title.map(|title| title.text));
+            called.extend(shown.map(|shown| (topic.id, comparable(&shown))));
+            called.push((topic.id, comparable(topic.name.as_str())));
+        }
+        for (topic, texts) in &mut all {
+            let title = texts.title.as_ref().map(|title| comparable(&title.text));
+            texts.has_namesake = called
+                .iter()
+                .any(|(other, text)| other != topic && Some(text) == title.as_ref());
+        }
+        Ok(all)
+    }
+
+    async fn find_shared_texts(&self, topic: TopicId) -> Result<SharedTexts, Failure> {
+        let mut keys = Vec::new();
+        for key in [TITLE_KEY, DESCRIPTION_KEY] {
+            keys.push(EntryKey::new(key).map_err(Failure::unexpected)?);
+        }
+        let writes = self.store.entries_of(topic, keys).await?;
+        let mut texts = SharedTexts::default();
+        if writes.is_empty() {
+            return Ok(texts);
+        }
+        let admins = members::admins(&self.load_roster(topic).await?.unwrap_or_default());
+        for write in &writes {
+            let Some(entry) = write.event.entry() else {
+                continue;
+            };
+            let (which, field) = if entry.key.as_str() == TITLE_KEY {
+                (SharedText::Title, &mut texts.title)
+            } else {
+                (SharedText::Description, &mut texts.description)
+            };
+            if let Some(text) = which.read(&entry, &admins) {
+                let by = self.get_author(entry.rank.author).await?;
+                *field = Some(Box::new(SharedTextView { text, by }));
+            }
+        }
+        Ok(texts)
+    }
+}
+
+/// Normalises a title as a name is, so that capitals and a leading `#` or `@` make no difference.
+pub(super) fn comparable(text: &str) -> String {
+    let text = text.trim_start_matches('@');
+    let name = text.parse::<TopicName>();
+    name.map_or_else(|_| text.to_lowercase(), |name| name.to_string())
+}
