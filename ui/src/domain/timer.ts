@@ -4,8 +4,9 @@ import { isMember } from "./groups";
 import { isNotes } from "./names";
 
 const DAY_MS = 24 * 60 * 60_000;
-/** A week comes first: within a day, most messages do not reach members who are seldom online together. */
-export const TIMERS_MS = [7 * DAY_MS, 28 * DAY_MS, DAY_MS] as const;
+/** Within a day, most messages do not reach members who are seldom online together. */
+export const RECOMMENDED_TIMER_MS = 7 * DAY_MS;
+export const TIMERS_MS = [DAY_MS, RECOMMENDED_TIMER_MS, 28 * DAY_MS] as const;
 
 /** 0 without a timer. */
 export const timerOf = (topic: TopicView | undefined): number => topic?.timer?.duration_ms ?? 0;

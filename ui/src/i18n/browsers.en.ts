@@ -107,6 +107,21 @@ export const browsersEn = {
       `It shows what is on your computer${node === null ? "" : ` (${node})`}, where your account is stored.`,
     staysThere:
       "Backups, devices and network settings are on your computer. You can rename this browser there, too.",
+    tasks: {
+      export: {
+        title: "Export a topic",
+        inApp: "In the desktop app, choose “Export” in the topic’s ⋯ menu.",
+      },
+      phone: {
+        title: "Add a phone",
+        inApp: "In the desktop app, press “Use kukuri on your phone” at the bottom left.",
+      },
+      computer: {
+        title: "Add a computer",
+        inApp: "In the desktop app’s settings, open “Devices and backup” and press “Add a device”.",
+      },
+    },
+    inTerminal: "Or run this in a terminal on your computer:",
     signOutHelp:
       "Deletes the kept messages, drafts and settings of this browser. To come back you need a new code.",
     signOutWaiting: "Unsent messages will be lost.",

@@ -7,6 +7,7 @@ export const timerEn = {
   choose: "New messages disappear after",
   time,
   off: "Off",
+  recommended: " (recommended)",
   about:
     "The time counts from sending, and any member can change it. Earlier messages stay, and so do those written with kukuri 0.3.0 or older. Readers can still copy or photograph a message.",
   risk: (days: number) => `A message reaches only those who fetch it within ${time(days)}.`,
@@ -14,6 +15,8 @@ export const timerEn = {
   save: "Save",
   notSet: "The timer was not changed",
   composer: (days: number) => `Disappears after ${time(days)}`,
+  noMessages: "No messages right now",
+  whyEmpty: (days: number) => `Messages here disappear after ${time(days)}.`,
   mark: (when: string) => `Disappears: ${when}`,
   missed: "Does not disappear: it was written without the timer.",
   ownMissed: (n: number) =>

@@ -8,6 +8,7 @@ export const timerJa: typeof timerEn = {
   choose: "新しいメッセージが消えるまでの時間",
   time,
   off: "オフ",
+  recommended: "（おすすめ）",
   about:
     "時間は送信時から数え、どのメンバーでも変更できます。これまでのメッセージと、kukuri 0.3.0 以前で書かれたメッセージは残ります。読んだ人によるコピーや撮影は防げません。",
   risk: (days) => `${time(days)}以内に受信しなかった人には届きません。`,
@@ -15,6 +16,8 @@ export const timerJa: typeof timerEn = {
   save: "保存",
   notSet: "タイマーを変更できませんでした",
   composer: (days) => `送信から ${time(days)}で消えます`,
+  noMessages: "現在、メッセージはありません",
+  whyEmpty: (days) => `ここのメッセージは、送信から ${time(days)}で消えます。`,
   mark: (when) => `${when} に消えます`,
   missed: "タイマーなしで書かれたため、消えません。",
   ownMissed: (n) =>

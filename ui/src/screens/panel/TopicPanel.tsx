@@ -9,7 +9,7 @@ import { isNotes, isolated, originalTitleOf, titleOf } from "../../domain/names"
 import { useLanguage, useText } from "../../i18n";
 import type { AuthorView, TopicView } from "../../ipc/bindings";
 import { useIsPhone } from "../../stores/app/device";
-import { useRosterOf } from "../../stores/private/roster";
+import { isOrdinaryMember, useRosterOf } from "../../stores/private/roster";
 import { useView } from "../../stores/app/view";
 import { CommunitySection, Writers } from "../community/CommunitySection";
 import { Gallery } from "../files/Gallery";
@@ -34,6 +34,8 @@ export function TopicPanel({ topic, own, onClose }: TopicPanelProps) {
   const title = titleOf(topic);
   const [isGalleryOpen, setGalleryOpen] = useState(false);
   const isPhone = useIsPhone();
+  const roster = useRosterOf(topic.id);
+  const canInvite = takesInvites(topic) && !isOrdinaryMember(roster);
   if (isGalleryOpen) {
     const back = () => {
       setGalleryOpen(false);
@@ -91,7 +93,7 @@ export function TopicPanel({ topic, own, onClose }: TopicPanelProps) {
             </div>
           </div>
           <h2 className="hidden-text">{t.frame.details}</h2>
-          {takesInvites(topic) ? <div className="panel-actions">{invite}</div> : null}
+          {canInvite ? <div className="panel-actions">{invite}</div> : null}
           {people}
           {links}
         </div>
@@ -112,7 +114,7 @@ export function TopicPanel({ topic, own, onClose }: TopicPanelProps) {
           <Description topic={topic} />
         </div>
         <div className="panel-actions">
-          {takesInvites(topic) ? invite : null}
+          {canInvite ? invite : null}
           <NotifyButton topic={topic} />
         </div>
         {people}

@@ -395,6 +395,18 @@ describe("what this device may do", () => {
   });
 
   it.each([
+    ["admin", 1],
+    ["member", 0],
+  ] as const)("decides whether Invite is offered: %s", async (access, count) => {
+    const { user } = await withAccess(access);
+    const panel = within(screen.getByRole("complementary"));
+    expect(panel.queryAllByRole("button", { name: "Invite" })).toHaveLength(count);
+    await user.click(document.querySelector(".topic > .head [aria-haspopup=menu]") as Element);
+    await screen.findByRole("menuitem", { name: "Member history" });
+    expect(screen.queryAllByRole("menuitem", { name: /^Invite/ })).toHaveLength(count);
+  });
+
+  it.each([
     ["member", "full", /^Only admins can invite and remove people\. Ask .Mika/],
     ["key_elsewhere", "full", /^You are an admin, but your key/],
     ["key_elsewhere", "limited", /^This device is limited/],

@@ -166,7 +166,7 @@ function Chosen({
     case "you":
       return <You own={own} />;
     case "browser":
-      return <ThisBrowser />;
+      return <ThisBrowser profile={status.profile} />;
     case "devices":
       return (
         <Group title={t.groups.devices}>

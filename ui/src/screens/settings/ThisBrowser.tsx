@@ -16,7 +16,7 @@ import { SignOut } from "../browsers/SignOut";
 import { Group, NotificationText, Switch } from "./fields";
 import { PushTest } from "./PushTest";
 
-export function ThisBrowser() {
+export function ThisBrowser({ profile }: { profile: string }) {
   const { browsers: t, anywhere } = useText();
   const keepsPosts = useKeepsPosts();
   const node = useLink(({ nodeName }) => (nodeName === null ? null : isolated(nodeName)));
@@ -36,9 +36,32 @@ export function ThisBrowser() {
         </div>
       </div>
       <Switch {...anywhere.keep} isOn={keepsPosts} onChange={setKeepsPosts} />
+      <OnTheComputer profile={profile} />
       <SignOut />
     </Group>
   );
+}
+
+const COMMANDS = [
+  ["export", "kukuri export TOPIC FOLDER"],
+  ["phone", "kukuri web add"],
+  ["computer", "kukuri device add"],
+] as const;
+
+/** How to do what a browser may not, because it gets no keys and names no path. */
+function OnTheComputer({ profile }: { profile: string }) {
+  const t = useText().browsers.settings;
+  const option = profile === "default" ? "" : ` --profile ${profile}`;
+  return COMMANDS.map(([task, command]) => (
+    <section key={task} className="setting">
+      <h3 className="setting-label">{t.tasks[task].title}</h3>
+      <p className="help">{t.tasks[task].inApp}</p>
+      <p className="help">{t.inTerminal}</p>
+      <p className="help selectable">
+        <code>{command + option}</code>
+      </p>
+    </section>
+  ));
 }
 
 export function Push() {

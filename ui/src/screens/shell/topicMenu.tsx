@@ -35,6 +35,7 @@ import { isMovable, moved, useArrangement } from "../../stores/topics/arrangemen
 import { useRoster } from "../../stores/private/roster";
 import { useTopics } from "../../stores/topics/topics";
 import { useView, type Overlay } from "../../stores/app/view";
+import { isOrdinaryMember, useRoster } from "../../stores/private/roster";
 
 function item(key: string, label: string, Icon: typeof Pin, run: () => void): MenuItem {
   return { key, label, icon: <Icon size={16} strokeWidth={1.75} aria-hidden="true" />, run };
@@ -71,10 +72,9 @@ export function headerMenu(topic: TopicView, t: Text): MenuItem[] {
     opens({ kind, topic: topic.id });
   const items: MenuItem[] = [];
   if (takesInvites(topic)) {
-    items.push(
-      item("invite", t.private.inviteSomebody, UserPlus, open("invite")),
-      item("changes", t.private.changes, ScrollText, open("changes")),
-    );
+    if (!isOrdinaryMember(useRoster.getState().rosters[topic.id]))
+      items.push(item("invite", t.private.inviteSomebody, UserPlus, open("invite")));
+    items.push(item("changes", t.private.changes, ScrollText, open("changes")));
   }
   if (takesInvites(topic) && useRoster.getState().rosters[topic.id]?.access === "admin") {
     items.push(item("title", t.frame.shared.edit, Type, opens({ kind: "title", topic: topic.id })));

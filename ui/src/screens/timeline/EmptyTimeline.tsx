@@ -3,6 +3,7 @@ import { UserPlus } from "lucide-react";
 import { Button } from "../../components/Button";
 import { isMember, secretDigits } from "../../domain/groups";
 import { isNotes, isolated, nameOf, titleOf } from "../../domain/names";
+import { daysOf } from "../../domain/timer";
 import { useText } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
 import { useView } from "../../stores/app/view";
@@ -17,6 +18,16 @@ export function EmptyTimeline({ topic, isAlone, onWrite }: EmptyProps) {
     return (
       <div className="empty">
         <LooseThread isTied={false} />
+      </div>
+    );
+  }
+  // Its messages may all have disappeared, so the next one need not be the first.
+  if (topic.timer !== undefined) {
+    return (
+      <div className="empty">
+        <LooseThread isTied={!isAlone} />
+        <h2 className="heading">{t.timer.noMessages}</h2>
+        <p>{t.timer.whyEmpty(daysOf(topic.timer.duration_ms))}</p>
       </div>
     );
   }

@@ -4,7 +4,7 @@ import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
-import { daysOf, timerOf, TIMERS_MS } from "../../domain/timer";
+import { daysOf, RECOMMENDED_TIMER_MS, timerOf, TIMERS_MS } from "../../domain/timer";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { TopicView } from "../../ipc/bindings";
@@ -16,7 +16,7 @@ export function TimerDialog({ topic, onClose }: { topic: TopicView; onClose: () 
   const [chosen, setChosen] = useState(timerOf(topic));
   const { isBusy, error, ask } = useAsking();
   // A script may have set another time.
-  const choices = new Set([...TIMERS_MS, timerOf(topic), 0]);
+  const choices = [...new Set([0, ...TIMERS_MS, timerOf(topic)])].sort((a, b) => a - b);
   const save = async () => {
     await ipc.setTimer(topic.id, chosen);
     // The composer must have the new timer before the next message.
@@ -40,7 +40,7 @@ export function TimerDialog({ topic, onClose }: { topic: TopicView; onClose: () 
       <div className="timer-form">
         <fieldset className="question">
           <legend className="setting-label">{t.choose}</legend>
-          {[...choices].map((ms) => (
+          {choices.map((ms) => (
             <label key={ms} className="choice">
               <input
                 type="radio"
@@ -50,6 +50,7 @@ export function TimerDialog({ topic, onClose }: { topic: TopicView; onClose: () 
                 onChange={() => setChosen(ms)}
               />
               {ms === 0 ? t.off : t.time(daysOf(ms))}
+              {ms === RECOMMENDED_TIMER_MS ? t.recommended : null}
             </label>
           ))}
         </fieldset>

@@ -41,7 +41,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-it("the menu of a private topic offers a week first, and names the risk", async () => {
+it("the menu of a private topic offers the timers in order, recommends a week, and names the risk", async () => {
   const { mock, user } = await openFamily();
   const itemOf = (topic: TopicView) => headerMenu(topic, en).find(({ key }) => key === "timer");
   const family = useTopics
@@ -53,11 +53,22 @@ it("the menu of a private topic offers a week first, and names the risk", async 
   const set = vi.fn(() => null);
   answerWith(mock, { "topic.set_timer": set });
   act(() => itemOf(family)?.run());
-  expect((await screen.findAllByRole("radio"))[0]).toHaveAccessibleName(/1.week/);
+  const labels = (await screen.findAllByRole("radio")).map((one) => one.parentElement?.textContent);
+  expect(labels.join()).toMatch(/^Off,1.day,1.week \(recommended\),4.weeks$/);
   await user.click(screen.getByRole("radio", { name: /1.day/ }));
   expect(screen.getByRole("dialog")).toHaveTextContent("only those who fetch it within 1 day");
   await user.click(button("Save"));
   expect(set).toHaveBeenCalledWith(expect.objectContaining({ duration_ms: DAY_MS }));
+});
+
+it("a topic whose messages have all disappeared does not ask for the first one", async () => {
+  const { mock } = await openFamily();
+  changeTopic(mock, KEN_TALK, { timer: timer(7), posts: 0 });
+  mock.world.posts.set(KEN_TALK, []);
+  act(() => useView.getState().openTopic(topicId(KEN_TALK)));
+  await screen.findByRole("heading", { name: "No messages right now" });
+  expect(screen.getByText(/^Messages here disappear after 1.week\.$/)).toBeVisible();
+  expect(screen.queryByRole("button", { name: en.writeFirst })).toBeNull();
 });
 
 it("a message goes with the timer that was shown, and stays if that has changed", async () => {

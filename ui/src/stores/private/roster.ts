@@ -115,6 +115,10 @@ export const useRoster = create<RosterStore>((set, get) => {
   };
 });
 
+/** Whether the user is known to be no admin, and so is not offered to invite. */
+export const isOrdinaryMember = (roster: Roster | undefined): boolean =>
+  roster?.access === "member";
+
 /** Undefined in a public topic, and before the answer is here. */
 export const useRosterOf = (topic: string | null): Roster | undefined =>
   useRoster((store) => (topic === null ? undefined : store.rosters[topic]));
