@@ -59,7 +59,7 @@ export default defineConfig({
   projects: [
     // A new context for each picture would start a process of the browser and compile the page again.
     { name: "pictures", testMatch: /pictures\.spec\.ts/, use: { reuseContext: true } },
-    { name: "feed", testMatch: /feed\.spec\.ts/ },
+    { name: "feed", testMatch: /(feed|region)\.spec\.ts/ },
     {
       name: "phone",
       testMatch: /phone\.spec\.ts/,

@@ -9,12 +9,14 @@ import { Blocked, FirstStart } from "./screens/deferred";
 import { Shell } from "./screens/shell/Shell";
 import { useApp } from "./stores/app/app";
 import { useSettings } from "./stores/app/settings";
+import { watchTimeZone } from "./stores/app/time-zone";
 
 export function App() {
   const t = useText();
   const state = useApp((store) => store.state);
   const load = useSettings((store) => store.load);
   useEffect(watchHands, []);
+  useEffect(watchTimeZone, []);
   // The configuration may be readable only at a later stage.
   useEffect(() => {
     void load();

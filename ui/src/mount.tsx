@@ -4,6 +4,7 @@ import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import { App } from "./App";
 import { ErrorBoundary } from "./components/ErrorBoundary";
+import { setRegion } from "./domain/time";
 import { loadLanguage } from "./i18n/catalogues";
 import { isBrowser } from "./ipc";
 import { useApp } from "./stores/app/app";
@@ -57,6 +58,7 @@ export function mount(app: ReactNode = <App />, start?: Promise<void>): void {
   const root = document.getElementById("root");
   if (root === null) throw new Error("the page has no place for the app");
   reached("script");
+  setRegion(navigator.language);
   // The node has nothing to wait for.
   const started = start ?? startApp();
   // The first frame has the chosen language, or that of the system if the settings come late.

@@ -287,3 +287,28 @@ test("what opens at the last bubble of a small window is whole, and closes at it
     await expect(page.locator(".timeline textarea")).toBeFocused();
   }
 });
+
+test("the next post does not overlap a deleted one of one line", async ({ page }) => {
+  await open(page, "");
+  const field = page.locator(".timeline textarea");
+  for (const text of ["one", "two", "three"]) {
+    await field.fill(text);
+    await field.press("Enter");
+    await page.locator("article").getByText(text, { exact: true }).waitFor();
+  }
+  // A node sends a deleted post without its text, which changes the estimate of its height.
+  await page.evaluate(() => {
+    const { world } = (window as unknown as { mock: Mock }).mock;
+    const post = [...world.posts.values()].flat().find(({ event }) => event.content === "two");
+    if (post !== undefined) post.event = { ...post.event, content: "" };
+  });
+  await page.locator("article").getByText("two", { exact: true }).click({ button: "right" });
+  await page.getByRole("menuitem", { name: /^Delete/ }).click();
+  await page.locator(".post-deleted").waitFor();
+  const gap = () =>
+    page.locator(".feed-row:has(.post-deleted)").evaluate((row) => {
+      const next = row.nextElementSibling?.getBoundingClientRect().top ?? NaN;
+      return next - row.getBoundingClientRect().bottom;
+    });
+  await expect.poll(gap).toBe(0);
+});

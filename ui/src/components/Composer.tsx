@@ -11,6 +11,7 @@ import {
   type Ref,
 } from "react";
 import { ArrowUp, Camera, Lock, Mic, Paperclip, Reply, Smile, X } from "lucide-react";
+import { directionOf } from "../domain/direction";
 import { meant, wantedAt } from "../domain/mention";
 import { isolated, nameOf } from "../domain/names";
 import { oneLineOf } from "../domain/post";
@@ -44,10 +45,11 @@ import { useView } from "../stores/app/view";
 import { IconButton } from "./Button";
 import { Recorder, Tiles, VoiceDraft } from "./deferred";
 import { EmojiPicker } from "./EmojiPicker";
-import { isComposing } from "./focus";
+import { isComposing, shortcutKey } from "./focus";
 import { typeInto } from "./insert";
 import { MentionList } from "./MentionList";
 import { Outbox } from "./Outbox";
+import { PlainText } from "./PlainText";
 import { RefusedPosts } from "./RefusedPosts";
 import { SecretNotice } from "./SecretNotice";
 import { TimerLine } from "./TimerLine";
@@ -186,8 +188,9 @@ export function Composer(props: ComposerProps) {
     const { clipboardData: data, currentTarget: area } = event;
     const words = data.getData("text");
     const namesFiles = data.types.includes("text/uri-list") || data.types.includes("Files");
-    // A word processor adds a picture of the text that was copied.
-    const isRichText = data.types.includes("text/html") && data.types.includes("text/rtf");
+    // Office programs add a picture of the text that was copied. The HTML of a copied picture has only tags.
+    const html = data.types.includes("text/html") ? data.getData("text/html") : "";
+    const isRichText = words.trim() !== "" && html.replace(/<[^<>]*>/g, "").trim() !== "";
     if (words !== "" && (!namesFiles || isRichText)) {
       pasted.current = words;
       return;
@@ -221,7 +224,8 @@ export function Composer(props: ComposerProps) {
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (isComposing(event.nativeEvent)) return;
-    const { key: pressed, ctrlKey, metaKey, shiftKey } = event;
+    const { ctrlKey, metaKey, shiftKey } = event;
+    const pressed = shortcutKey(event);
     const isControl = ctrlKey || metaKey;
     if (!isControl && choose(event)) {
       event.preventDefault();
@@ -317,7 +321,9 @@ export function Composer(props: ComposerProps) {
                 <span className="name ellipsis">{placeholder}</span>
               </span>
               <bdi className="ellipsis">
-                {target === undefined ? null : oneLineOf(target, t.files.counted)}
+                {target === undefined ? null : (
+                  <PlainText text={oneLineOf(target, t.files.counted)} />
+                )}
               </bdi>
             </p>
             <IconButton
@@ -380,7 +386,7 @@ export function Composer(props: ComposerProps) {
             {...(isOffering
               ? { "aria-controls": listId, "aria-activedescendant": `${listId}-${String(at)}` }
               : {})}
-            dir="auto"
+            dir={directionOf(text, names)}
             onChange={(event) => {
               setEmptyTold(false);
               setChosen(0);

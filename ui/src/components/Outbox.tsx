@@ -8,6 +8,7 @@ import { NO_ATTACHMENTS, useAttachments } from "../stores/files/attachments";
 import { useLink } from "../stores/app/link";
 import { cancelMessages, canTakeBack, type Message } from "../stores/writing/outbox";
 import { IconButton } from "./Button";
+import { PlainText } from "./PlainText";
 import { StatusIcon } from "./signs/StatusIcon";
 import { TileFace } from "./TileFace";
 
@@ -83,7 +84,7 @@ function Bubble({ message }: { message: Message }) {
       <MessageTiles message={message} />
       {message.text === "" ? null : (
         <span className="outgoing-text selectable" dir="auto">
-          {message.text}
+          <PlainText text={message.text} />
         </span>
       )}
       <span className="outgoing-stamp">

@@ -9,6 +9,7 @@ import { useToasts } from "../stores/app/toasts";
 import { Button } from "./Button";
 import { copyText } from "./clipboard";
 import { MessageTiles } from "./Outbox";
+import { PlainText } from "./PlainText";
 import { SendAnyway } from "./SendAnyway";
 
 type RefusedPostsProps = {
@@ -42,7 +43,7 @@ export function RefusedPosts({ messages, error, composer }: RefusedPostsProps) {
       {messages.map((message) => (
         <p key={message.key} className="refused-text selectable" dir="auto">
           <MessageTiles message={message} />
-          {message.text}
+          <PlainText text={message.text} />
         </p>
       ))}
       <p className="refused-why" role="alert">

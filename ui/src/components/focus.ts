@@ -29,6 +29,21 @@ export function isComposing(event: { isComposing: boolean; keyCode: number }): b
   return event.isComposing || event.keyCode === 229;
 }
 
+const NOT_LATIN = /^(?!\p{sc=Latin})[\p{L}\p{M}]$/u;
+
+/**
+ * The key as shortcuts name it. A Latin layout such as Dvorak or AZERTY has each shortcut at its own
+ * letter. A letter of another script stands for what a US keyboard has in that position, unless it
+ * was typed with AltGr, which Windows reports as Ctrl and Alt.
+ */
+export function shortcutKey(event: KeyboardEvent | globalThis.KeyboardEvent): string {
+  const { key, code } = event;
+  if (event.altKey || !NOT_LATIN.test(key)) return key;
+  if (code === "Comma") return ",";
+  const letter = /^Key([A-Z])$/.exec(code)?.[1] ?? key;
+  return event.shiftKey ? letter : letter.toLowerCase();
+}
+
 /** Whether the key goes into a text. */
 export function isTyping(target: EventTarget | null): boolean {
   return (
@@ -72,7 +87,9 @@ export function moveFocus(element: HTMLElement | null | undefined, preventScroll
 
 /** Records by what the focus is moved, until the returned function is called. */
 export function watchHands(): () => void {
-  const onKey = ({ key, target, altKey, ctrlKey, metaKey }: globalThis.KeyboardEvent) => {
+  const onKey = (event: globalThis.KeyboardEvent) => {
+    const { target, altKey, ctrlKey, metaKey } = event;
+    const key = shortcutKey(event);
     if (MOVING.test(key)) isMoving = true;
     const isStep = key.startsWith("Arrow") || (isMoving && (key === "j" || key === "k"));
     if (isTyping(target)) isSelecting = false;

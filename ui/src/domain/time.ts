@@ -1,30 +1,36 @@
-// Times, days and durations as people read them. Pure but for the time zone of the system.
+// Times, days and durations as people read them. Pure but for the system's time zone and region.
 import type { Language } from "../ipc/bindings";
 
-const LOCALES: Record<Language, string> = { en: "en-GB", ja: "ja-JP" };
+const locales: Record<Language, string> = { en: "en-GB", ja: "ja-JP" };
 const formats = new Map<string, Intl.DateTimeFormat>();
 
-function format(language: Language, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
-  const key = language + JSON.stringify(options);
-  let made = formats.get(key);
-  if (made === undefined) {
-    made = new Intl.DateTimeFormat(LOCALES[language], options);
-    formats.set(key, made);
-  }
-  return made;
+/** Adopts the browser's formats if it names a region of English, such as "7:00 PM" for `en-US`. */
+export function setRegion(browserLanguage: string): void {
+  locales.en = /^en-[a-z]{2}\b/i.exec(browserLanguage)?.[0] ?? "en-GB";
 }
 
-/** "09:41", or "9:41" in Japanese. */
+/**
+ * A formatter is slow to make, and would stay in the time zone in which it was made. So it works in
+ * UTC, and gets the local time from `Date`, which follows the system.
+ */
+function format(at: number, language: Language, options: Intl.DateTimeFormatOptions): string {
+  const key = locales[language] + JSON.stringify(options);
+  let made = formats.get(key);
+  if (made === undefined) {
+    made = new Intl.DateTimeFormat(locales[language], { ...options, timeZone: "UTC" });
+    formats.set(key, made);
+  }
+  return made.format(at - new Date(at).getTimezoneOffset() * 60_000);
+}
+
+/** "09:41" or "9:41 AM" by the region, and "9:41" in Japanese. */
 export function clock(at: number, language: Language): string {
-  const date = new Date(at);
-  const minutes = String(date.getMinutes()).padStart(2, "0");
-  const hours = String(date.getHours());
-  return `${language === "ja" ? hours : hours.padStart(2, "0")}:${minutes}`;
+  return format(at, language, { timeStyle: "short" });
 }
 
 /** The same with seconds: "18:20:04". */
 export function clockWithSeconds(at: number, language: Language): string {
-  return `${clock(at, language)}:${String(new Date(at).getSeconds()).padStart(2, "0")}`;
+  return format(at, language, { timeStyle: "medium" });
 }
 
 /** The local day as one number that grows with time. */
@@ -38,13 +44,13 @@ export function dayName(at: number, now: number, language: Language): string {
   const date = new Date(at);
   const isThisYear = date.getFullYear() === new Date(now).getFullYear();
   if (language === "ja") {
-    const weekday = format("ja", { weekday: "short" }).format(date);
+    const weekday = format(at, "ja", { weekday: "short" });
     const year = isThisYear ? "" : `${String(date.getFullYear())} 年 `;
     return `${year}${String(date.getMonth() + 1)} 月 ${String(date.getDate())} 日（${weekday}）`;
   }
-  const weekday = format("en", { weekday: "long" }).format(date);
+  const weekday = format(at, "en", { weekday: "long" });
   const year: Intl.DateTimeFormatOptions = isThisYear ? {} : { year: "numeric" };
-  const day = format("en", { day: "numeric", month: "long", ...year }).format(date);
+  const day = format(at, "en", { day: "numeric", month: "long", ...year });
   return `${weekday}, ${day}`;
 }
 
@@ -52,26 +58,26 @@ export function dayName(at: number, now: number, language: Language): string {
 export function shortDay(at: number, now: number, language: Language): string {
   const isThisYear = new Date(at).getFullYear() === new Date(now).getFullYear();
   const year: Intl.DateTimeFormatOptions = isThisYear ? {} : { year: "numeric" };
-  return format(language, { day: "numeric", month: "short", ...year }).format(new Date(at));
+  return format(at, language, { day: "numeric", month: "short", ...year });
 }
 
 /** "December" and "12月"; with the year if it is another one. */
 export function monthName(at: number, now: number, language: Language): string {
   const isThisYear = new Date(at).getFullYear() === new Date(now).getFullYear();
   const year: Intl.DateTimeFormatOptions = isThisYear ? {} : { year: "numeric" };
-  return format(language, { month: "long", ...year }).format(new Date(at));
+  return format(at, language, { month: "long", ...year });
 }
 
 /** For a row of the list: "16:41" today, "Thu" and "木曜日" within a week, otherwise the date. */
 export function listTime(at: number, now: number, language: Language): string {
   if (dayOf(at) === dayOf(now)) return clock(at, language);
   if (Math.abs(now - at) >= WEEK_MS) return shortDay(at, now, language);
-  return format(language, { weekday: language === "ja" ? "long" : "short" }).format(new Date(at));
+  return format(at, language, { weekday: language === "ja" ? "long" : "short" });
 }
 
 /** The whole of a time, for a tooltip. */
 export function fullTime(at: number, language: Language): string {
-  return format(language, { dateStyle: "full", timeStyle: "medium" }).format(new Date(at));
+  return format(at, language, { dateStyle: "full", timeStyle: "medium" });
 }
 
 /** "0.6 ms", "18 ms", "1.4 s": one decimal under 10 ms, then whole ms, from one second in s. */
@@ -118,8 +124,7 @@ const WEEK_MS = 6 * 86_400_000;
 export function moment(at: number, now: number, language: Language): Moment {
   const date = shortDay(at, now, language);
   const isNear = Math.abs(at - now) < WEEK_MS;
-  const weekday = (width: "long" | "short") =>
-    format(language, { weekday: width }).format(new Date(at));
+  const weekday = (width: "long" | "short") => format(at, language, { weekday: width });
   const time = clock(at, language);
   return {
     isToday: dayOf(at) === dayOf(now),

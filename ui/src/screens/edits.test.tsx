@@ -41,6 +41,21 @@ describe("an own post", () => {
     expect(mock.calls.some((call) => call.name === "edit")).toBe(false);
   });
 
+  it("keeps its unsaved text while another post is edited", async () => {
+    const { user } = await withOwnPost();
+    await user.type(composer(), "at tne{Enter}");
+    await screen.findByText("at tne", { selector: ".post-text" });
+    await user.keyboard("{ArrowUp} or so");
+    await user.pointer({ keys: "[MouseRight]", target: screen.getByText(/Saterday/) });
+    await user.click(await screen.findByRole("menuitem", { name: "Edit" }));
+    await waitFor(() => {
+      expect(document.activeElement).toHaveValue("we meet on Saterday");
+    });
+    await user.keyboard("!{Enter}");
+    await screen.findByText("we meet on Saterday!");
+    expect(field()).toHaveValue("at tne or so");
+  });
+
   it("leaves a right click in its field to the system, whose menu pastes", async () => {
     const { user } = await withOwnPost();
     await user.keyboard("{ArrowUp}");

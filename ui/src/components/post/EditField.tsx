@@ -8,26 +8,29 @@ import { Button } from "../Button";
 import { focusComposer, isComposing } from "../focus";
 import { SecretNotice } from "../SecretNotice";
 import { useEnterPosts } from "../useEnterPosts";
+import { directionOf } from "../../domain/direction";
 
-export function EditField({ edit }: { edit: Edit }) {
+export function EditField({ edit, names }: { edit: Edit; names: readonly string[] }) {
   const t = useText();
   const language = useLanguage();
   const enterPosts = useEnterPosts();
   const { write, giveUp } = useEdits.getState();
   const field = useRef<HTMLTextAreaElement>(null);
+  const isLatest = useEdits((store) => store.latest === edit.id);
   useEffect(() => {
     const area = field.current;
-    area?.focus();
-    area?.setSelectionRange(area.value.length, area.value.length);
-  }, []);
+    if (!isLatest || area === null || area === document.activeElement) return;
+    area.focus();
+    area.setSelectionRange(area.value.length, area.value.length);
+  }, [isLatest]);
   const leave = () => {
-    giveUp();
+    giveUp(edit.id);
     focusComposer();
   };
   const submit = (allowsSecret = false) => {
     if (edit.text.trim() === "") return;
     focusComposer();
-    saveEdit(allowsSecret);
+    saveEdit(edit, allowsSecret);
   };
   const onKeyDown = (event: KeyboardEvent) => {
     // No key of the timeline is meant here.
@@ -48,9 +51,9 @@ export function EditField({ edit }: { edit: Edit }) {
           rows={1}
           value={edit.text}
           aria-label={t.editPost}
-          dir="auto"
+          dir={directionOf(edit.text, names)}
           onChange={(event) => {
-            write(event.target.value);
+            write(edit.id, event.target.value);
           }}
           onKeyDown={onKeyDown}
           autoComplete="off"

@@ -31,7 +31,7 @@ import { Avatar } from "../Avatar";
 import { ContextMenu, pointOf, type Point } from "../ContextMenu";
 import { PostSheet } from "../deferred";
 import { openPicture } from "../files/PostFiles";
-import { isSelectedByKeys, isTyping } from "../focus";
+import { isSelectedByKeys, isTyping, shortcutKey } from "../focus";
 import { Name } from "../Name";
 import { deliveryWords } from "../signs/DeliveryMark";
 import { TopicName } from "../TopicName";
@@ -116,7 +116,7 @@ export const Post = memo(function Post(props: PostProps) {
   const [receiptsAt, setReceiptsAt] = useState<Element | null>(null);
   const [isFirstTextShown, setFirstTextShown] = useState(false);
   const { id } = post.event;
-  const edit = useEdits((store) => (store.edit?.id === id ? store.edit : null));
+  const edit = useEdits((store) => store.edits[id] ?? null);
   const isTopicReadOnly = useIsReadOnly(topic);
   const isReadOnly = isTopicReadOnly || isEarlier(post);
   const isOwn = isOwnPost(post, own.pubkey);
@@ -180,7 +180,7 @@ export const Post = memo(function Post(props: PostProps) {
       event.stopPropagation();
       openPicture(topic, post, picture);
     }
-    if (event.key !== "i" || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (shortcutKey(event) !== "i" || event.ctrlKey || event.metaKey || event.altKey) return;
     if (event.target !== event.currentTarget || delivery === undefined) return;
     if (!isSelectedByKeys() || !useSettings.getState().settings.single_keys) return;
     event.preventDefault();

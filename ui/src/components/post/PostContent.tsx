@@ -7,6 +7,7 @@ import { useLanguage, useText } from "../../i18n";
 import type { PostView } from "../../ipc/bindings";
 import type { Edit } from "../../stores/writing/edits";
 import { PostFiles } from "../files/PostFiles";
+import { PlainText } from "../PlainText";
 import { EditField } from "./EditField";
 import { PostText } from "./PostText";
 import { QuoteBox, Reposted } from "./QuoteBox";
@@ -42,7 +43,7 @@ export function PostContent(props: PostContentProps) {
     <>
       {props.isBubble ? files : null}
       {edit !== null ? (
-        <EditField edit={edit} />
+        <EditField edit={edit} names={props.names} />
       ) : text === "" && files !== null ? null : text === "" && post.quote !== null ? (
         <Reposted />
       ) : (
@@ -52,7 +53,7 @@ export function PostContent(props: PostContentProps) {
       {post.quote === null ? null : <QuoteBox topic={props.topic} quote={post.quote} />}
       {props.isFirstTextShown ? (
         <p className="post-before selectable" dir="auto" lang={langOf(first, language)}>
-          {cleanText(first)}
+          <PlainText text={cleanText(first)} />
         </p>
       ) : null}
     </>

@@ -12,6 +12,7 @@ import { useLanguage, useText } from "../../i18n";
 import { openHashtag, openTopicLink } from "../../stores/topics/topic-links";
 import { useView } from "../../stores/app/view";
 import { FoldButton } from "../Button";
+import { PlainText } from "../PlainText";
 
 /** What is drawn of a folded text at all, however long it is. */
 const FOLDED_CHARS = 3000;
@@ -90,7 +91,7 @@ function Line({ text, names, own }: PostTextProps) {
 function Part({ segment }: { segment: Segment }) {
   switch (segment.kind) {
     case "text":
-      return segment.text;
+      return <PlainText text={segment.text} />;
     case "code":
       return <code>{segment.text}</code>;
     case "address":
@@ -108,9 +109,9 @@ function Part({ segment }: { segment: Segment }) {
         </s>
       );
     case "mention":
-      return <span className="mention">{segment.text}</span>;
+      return <bdi className="mention">{segment.text}</bdi>;
     case "own-mention":
-      return <span className="mention mention-own">{segment.text}</span>;
+      return <bdi className="mention mention-own">{segment.text}</bdi>;
     case "strong":
       return (
         <strong>

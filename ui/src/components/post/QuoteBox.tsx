@@ -12,6 +12,7 @@ import { useTopics } from "../../stores/topics/topics";
 import { Avatar } from "../Avatar";
 import { FilesLine } from "../files/PostFiles";
 import { Name } from "../Name";
+import { PlainText } from "../PlainText";
 import { TopicName } from "../TopicName";
 import { AuthorKey } from "./AuthorKey";
 
@@ -75,7 +76,7 @@ export function Quoted({ topic, from, post, isFixed = false }: QuotedProps) {
       </span>
       {post.deleted_at === null ? (
         <span className="quote-text" dir="auto" lang={langOf(text, language)}>
-          {text}
+          <PlainText text={text} />
         </span>
       ) : (
         <span className="quote-text quote-gone">{t.deleted}</span>

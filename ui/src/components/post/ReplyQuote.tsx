@@ -5,6 +5,7 @@ import { lineOf } from "../../domain/post";
 import { useLanguage, useText } from "../../i18n";
 import type { ParentView } from "../../ipc/bindings";
 import { Name } from "../Name";
+import { PlainText } from "../PlainText";
 import { AuthorKey } from "./AuthorKey";
 
 type ReplyQuoteProps = {
@@ -40,7 +41,7 @@ export function ReplyQuote({ topic, parent, onJump }: ReplyQuoteProps) {
     <button type="button" className="reply-quote" onClick={onJump}>
       <span className="hidden-text">{c.inReplyTo}</span> {author}{" "}
       <bdi className="ellipsis" lang={langOf(line, language)}>
-        {line}
+        <PlainText text={line} />
       </bdi>
     </button>
   );

@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useState, type KeyboardEvent } from "react";
 import { BookmarkX } from "lucide-react";
 import { Button, IconButton } from "../../components/Button";
-import { isSelectedByKeys, moveFocus } from "../../components/focus";
+import { isSelectedByKeys, moveFocus, shortcutKey } from "../../components/focus";
 import { ReadFailed } from "../../components/Notice";
 import { Divider } from "../../components/post/Divider";
 import { Post } from "../../components/post/Post";
@@ -43,7 +43,8 @@ export function BookmarksView({ own }: { own: AuthorView }) {
 
   const isJoined = (id: string) => topics.some((topic) => topic.id === id);
   const onKey = (event: KeyboardEvent<HTMLElement>) => {
-    const { key, target } = event;
+    const { target } = event;
+    const key = shortcutKey(event);
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     if (!(target instanceof HTMLElement) || target.tagName !== "ARTICLE") return;
     const item = items.find((one) => one.id === target.dataset.id);

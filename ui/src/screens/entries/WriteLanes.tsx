@@ -2,7 +2,7 @@
 // sentence above it and the list below, and hidden from readers.
 import { Name } from "../../components/Name";
 import type { WriteLanes as Lanes } from "../../domain/writes";
-import { clock, dayOf, shortDay } from "../../domain/time";
+import { clockWithSeconds, dayOf, shortDay } from "../../domain/time";
 import { useLanguage } from "../../i18n";
 import type { Language } from "../../ipc/bindings";
 
@@ -17,7 +17,8 @@ function labelOf(ms: number, others: readonly number[], language: Language): str
   const date = new Date(ms);
   const isClose = others.some((other) => other !== ms && Math.abs(other - ms) < 1000);
   const rest = isClose ? `.${String(date.getMilliseconds()).padStart(3, "0")}` : "";
-  return `${clock(ms, language)}:${String(date.getSeconds()).padStart(2, "0")}${rest}`;
+  // "PM" may follow the seconds.
+  return clockWithSeconds(ms, language).replace(/\d(?=\D*$)/, (digit) => digit + rest);
 }
 
 export function WriteLanes({ lanes }: { lanes: Lanes }) {

@@ -184,6 +184,23 @@ describe("the composer", () => {
     expect(argsOf(mock, "paste_picture")).toEqual([{ room: 100, bytes: null }]);
   });
 
+  it.each([
+    ["a note", "Buy milk", "<p>Buy <b>milk</b></p>", true],
+    ["a picture", "https://a.example/a.png", '<meta charset="utf-8">\n<img alt="A cat">', false],
+    ["a picture in a document", "\r\n", "<style>p {}</style><img>", false],
+    ["a file", "a.png", "", false],
+  ])("pastes the text or the picture of %s", async (_what, text, html, isText) => {
+    const { mock } = await openAlbum();
+    const clipboardData = {
+      getData: (type: string) => (type === "text/html" ? html : text),
+      types: ["text/plain", ...(html === "" ? [] : ["text/html"]), "Files"],
+      files: [new File([new Uint8Array([1, 2])], "a.png")],
+    };
+    // The browser inserts the text, unless the page prevents that.
+    expect(fireEvent.paste(composer(), { clipboardData })).toBe(isText);
+    await called(mock, "paste_picture", isText ? [] : [{ bytes: [1, 2] }]);
+  });
+
   it("passes the bytes of a pasted file, and types a pasted link", async () => {
     const { mock } = await openAlbum();
     const files = [new File([new Uint8Array([1, 2])], "a.png")];

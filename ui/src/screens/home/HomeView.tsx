@@ -4,7 +4,7 @@ import { useCallback, useEffect, useMemo, useRef, useState, type KeyboardEvent }
 import { Inbox, Search } from "lucide-react";
 import { Beyond } from "../../components/Beyond";
 import { Button, IconButton } from "../../components/Button";
-import { isChosenByKeys, isSelectedByKeys, moveFocus } from "../../components/focus";
+import { isChosenByKeys, isSelectedByKeys, moveFocus, shortcutKey } from "../../components/focus";
 import { ReadFailed } from "../../components/Notice";
 import { Divider } from "../../components/post/Divider";
 import { Post } from "../../components/post/Post";
@@ -101,7 +101,8 @@ export function HomeView({ own }: { own: AuthorView }) {
     scroller.current?.scrollTo({ top: 0 });
   };
   const onKey = (event: KeyboardEvent<HTMLElement>) => {
-    const { key, target } = event;
+    const { target } = event;
+    const key = shortcutKey(event);
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     if (!(target instanceof HTMLElement) || target.tagName !== "ARTICLE") return;
     const at = posts.find(({ post }) => post.event.id === target.dataset.id);

@@ -4,10 +4,11 @@ import { useEffect } from "react";
 import { CheckCheck, X } from "lucide-react";
 import { Avatar } from "../../components/Avatar";
 import { Button, IconButton } from "../../components/Button";
-import { isChosenByKeys, isSelectedByKeys } from "../../components/focus";
+import { isChosenByKeys, isSelectedByKeys, shortcutKey } from "../../components/focus";
 import { Name } from "../../components/Name";
 import { Doubtful } from "../../components/post/Doubtful";
 import { ErrorNotice } from "../../components/Notice";
+import { PlainText } from "../../components/PlainText";
 import { TopicName } from "../../components/TopicName";
 import { langOf } from "../../domain/language";
 import { isolated } from "../../domain/names";
@@ -171,7 +172,7 @@ function Item({ item, isNew }: { item: InboxItemView; isNew: boolean }) {
       onKeyDown={(event) => {
         if (event.ctrlKey || event.metaKey || event.altKey || !isChosenByKeys()) return;
         if (event.key === " ") read();
-        else if (event.key === "r" && isSelectedByKeys()) {
+        else if (shortcutKey(event) === "r" && isSelectedByKeys()) {
           read();
           useView.getState().openTopic(topic);
           openThread(topic, post);
@@ -190,7 +191,7 @@ function Item({ item, isNew }: { item: InboxItemView; isNew: boolean }) {
         <TopicName id={topic} name={item.topic} />
         <Doubtful post={post} />
         <span className="inbox-text" dir="auto" lang={langOf(text, language)}>
-          {text}
+          <PlainText text={text} />
         </span>
       </span>
       {isNew ? <span className="inbox-new" role="img" aria-label={t.inbox.isNew} /> : null}

@@ -1,6 +1,7 @@
 // The messages of a talk whose posts are not here yet, as bubbles. They have no tick: nobody confirms them.
 import { useEffect, useState } from "react";
 import { Button } from "../../components/Button";
+import { PlainText } from "../../components/PlainText";
 import { ReachSign } from "../../components/signs/DeliveryMark";
 import { firstMessagesOf } from "../../domain/first-messages";
 import { langOf } from "../../domain/language";
@@ -103,7 +104,7 @@ function OneMessage({ message, onChange }: OneMessageProps) {
       <div className="bubble selectable">
         <span className="hidden-text">{isOwn ? t.frame.you : nameOf(message.author)}</span>
         <p className="post-text" dir="auto" lang={langOf(text, language)}>
-          {text}
+          <PlainText text={text} />
         </p>
         {message.is_cut ? <span className="help">{t.reading.restFollows}</span> : null}
         {files > 0 ? <span className="help">{t.reading.filesFollow}</span> : null}

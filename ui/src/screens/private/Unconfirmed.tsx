@@ -3,6 +3,7 @@ import { useId, type ReactNode } from "react";
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { UnconfirmedMessage } from "../../ipc/bindings";
+import { PlainText } from "../../components/PlainText";
 
 type UnconfirmedProps = {
   title: string;
@@ -21,7 +22,7 @@ export function Unconfirmed({ title, messages, children }: UnconfirmedProps) {
         {messages.map(({ text, lacking }, index) => (
           <li key={index}>
             <p className="ellipsis" dir="auto">
-              {text}
+              <PlainText text={text} />
             </p>
             {lacking.length === 0 ? null : (
               <p className="help">{p.lacking(lacking.map((one) => isolated(nameOf(one))))}</p>

@@ -7,6 +7,7 @@ import { Button, IconButton } from "../../components/Button";
 import { isComposing } from "../../components/focus";
 import { Name } from "../../components/Name";
 import { ErrorNotice } from "../../components/Notice";
+import { PlainText } from "../../components/PlainText";
 import { FilesLine } from "../../components/files/PostFiles";
 import { AuthorKey } from "../../components/post/AuthorKey";
 import { Doubtful } from "../../components/post/Doubtful";
@@ -213,7 +214,9 @@ const Found = memo(function Found({ found, isChosen }: FoundProps) {
               part.isMatch ? (
                 <mark key={index}>{part.text}</mark>
               ) : (
-                <span key={index}>{part.text}</span>
+                <span key={index}>
+                  <PlainText text={part.text} />
+                </span>
               ),
             )}
           </span>

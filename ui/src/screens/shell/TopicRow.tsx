@@ -3,10 +3,12 @@ import { memo, useEffect, useRef, useState, type ReactNode } from "react";
 import { BellOff, Lock, Mailbox, Pin } from "lucide-react";
 import { ContextMenu, pointOf, type Point } from "../../components/ContextMenu";
 import { NameKey } from "../../components/Name";
+import { PlainText } from "../../components/PlainText";
 import { DeliveryMark } from "../../components/signs/DeliveryMark";
 import { TopicIcon } from "../../components/signs/TopicIcon";
 import { TopicPicture } from "../../components/TopicPicture";
 import { badge } from "../../domain/count";
+import { directionOf } from "../../domain/direction";
 import { firstMessagesOf, unreadIn } from "../../domain/first-messages";
 import { groupOf, isConversation } from "../../domain/groups";
 import { langOf } from "../../domain/language";
@@ -179,7 +181,7 @@ function Proposed() {
 
 /** The newest post, or who is typing. Screen readers always get the post. */
 function LastLine({ topic, isOwn }: { topic: TopicView; isOwn: boolean }) {
-  const { frame: p, files, moves } = useText();
+  const { frame: p, files, moves, timer } = useText();
   const language = useLanguage();
   const typing = useTyping(topic.id);
   // The conversation on screen has its own line for that.
@@ -191,6 +193,7 @@ function LastLine({ topic, isOwn }: { topic: TopicView; isOwn: boolean }) {
   const marked = by !== null && post?.is_doubtful === true ? moves.doubtfulName(by) : by;
   const author = line === undefined ? marked : null;
   const text = line?.text ?? (post === undefined ? "" : oneLineOf(post, files.counted));
+  const empty = topic.timer === undefined ? p.noPosts : timer.noMessages;
   return (
     <>
       {typist === undefined ? null : (
@@ -200,8 +203,8 @@ function LastLine({ topic, isOwn }: { topic: TopicView; isOwn: boolean }) {
       )}
       <span className={typist === undefined ? "row-last ellipsis" : "hidden-text"}>
         {author === null ? null : p.lineBy(author)}
-        <bdi className="row-post" lang={langOf(text, language)}>
-          {topic.posts === 0 && !post && !line ? p.noPosts : text}
+        <bdi className="row-post ellipsis" dir={directionOf(text)} lang={langOf(text, language)}>
+          {topic.posts === 0 && !post && !line ? empty : <PlainText text={text} />}
         </bdi>
       </span>
     </>

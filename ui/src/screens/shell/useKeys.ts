@@ -9,6 +9,7 @@ import {
   isSelectedByKeys,
   isTyping,
   moveFocus,
+  shortcutKey,
   typeInComposer,
 } from "../../components/focus";
 import { takesInvites } from "../../domain/groups";
@@ -82,7 +83,7 @@ function withControl(event: KeyboardEvent): boolean {
     if (topic !== undefined) view.openTopic(topic.id);
     return true;
   }
-  switch (event.key.toLowerCase()) {
+  switch (shortcutKey(event).toLowerCase()) {
     case "k":
       view.setOverlay({ kind: "palette" });
       return true;

@@ -3,7 +3,7 @@ import { useCallback, useEffect, useRef, useState, type KeyboardEvent } from "re
 import { ArrowLeft, X } from "lucide-react";
 import { Button, IconButton } from "../../components/Button";
 import { Composer } from "../../components/Composer";
-import { isSelectedByKeys, moveFocus } from "../../components/focus";
+import { isSelectedByKeys, moveFocus, shortcutKey } from "../../components/focus";
 import { scrollBy } from "../../components/scroll";
 import { ErrorNotice } from "../../components/Notice";
 import { Post } from "../../components/post/Post";
@@ -100,7 +100,8 @@ export function ThreadView({ own, isBackShown, onClose }: ThreadProps) {
   const persons = new Set(posts.map((post) => post.event.pubkey)).size;
   const target = answered ?? tree?.post ?? null;
   const onKey = (event: KeyboardEvent<HTMLElement>) => {
-    const { ctrlKey, metaKey, altKey, key, target: at } = event;
+    const { ctrlKey, metaKey, altKey, target: at } = event;
+    const key = shortcutKey(event);
     if (ctrlKey || metaKey || altKey || !singleKeys || !isSelectedByKeys()) return;
     if (!(at instanceof HTMLElement) || at.tagName !== "ARTICLE") return;
     const post = posts.find((one) => one.event.id === at.dataset.id);

@@ -10,9 +10,9 @@ import {
   useState,
   type Ref,
 } from "react";
-import { useVirtualizer } from "@tanstack/react-virtual";
+import { measureElement, useVirtualizer } from "@tanstack/react-virtual";
 import { Beyond } from "../../components/Beyond";
-import { isChosenByKeys, moveFocus } from "../../components/focus";
+import { isChosenByKeys, moveFocus, shortcutKey } from "../../components/focus";
 import type { Look } from "../../components/post/Post";
 import { scrollBy } from "../../components/scroll";
 import { placed, type Around, type Change } from "../../domain/changes";
@@ -25,6 +25,7 @@ import { newestOf } from "../../domain/unread";
 import { reachesNewest } from "../../domain/window";
 import { useLanguage, useText } from "../../i18n";
 import type { PostView } from "../../ipc/bindings";
+import { useTimeZone } from "../../stores/app/time-zone";
 import { showPostById } from "../../stores/posts/navigation";
 import { useTimeline, type Divider, type Timeline } from "../../stores/posts/timeline";
 import { postsOnScreen } from "./onScreen";
@@ -145,9 +146,12 @@ export function Feed(props: FeedProps) {
     });
 
   const wantsEnd = isFollowing && reachesNewest(held);
+  const timeZone = useTimeZone();
   const edgeOf = useMemo(
     () => edgesOf(posts, divider?.before, quiet),
-    [posts, divider?.before, quiet],
+    // In another time zone, the days begin at other posts.
+    // eslint-disable-next-line react-hooks/exhaustive-deps
+    [posts, divider?.before, quiet, timeZone],
   );
   const getItemKey = useCallback((index: number) => posts[index]?.event.id ?? index, [posts]);
   const indexOf = (id: string | undefined) => posts.findIndex((post) => post.event.id === id);
@@ -165,15 +169,25 @@ export function Feed(props: FeedProps) {
     };
   }, []);
   const rangeExtractor = usePlayedRow(scroller, indexOf);
+  // The virtualizer keeps no measurement that equals the estimate. When the estimate of such a row
+  // changes while its height does not, as after a deletion, the next row would overlap it.
+  const [heights] = useState(() => new Map<string | number, number>());
   const virtualizer = useVirtualizer({
     rangeExtractor,
     count: posts.length,
     getScrollElement: () => scroller.current,
+    measureElement: (row, entry, instance) => {
+      const height = measureElement(row, entry, instance);
+      heights.set(getItemKey(instance.indexFromElement(row)), height);
+      return height;
+    },
     estimateSize: (index) => {
       const post = posts[index];
-      return post === undefined
-        ? 60
-        : estimatedHeight(post, continues(post, posts[index - 1]), isBubble);
+      if (post === undefined) return 60;
+      return (
+        heights.get(post.event.id) ??
+        estimatedHeight(post, continues(post, posts[index - 1]), isBubble)
+      );
     },
     getItemKey,
     overscan: isDrawn ? OVERSCAN : 0,
@@ -414,14 +428,15 @@ export function Feed(props: FeedProps) {
         onScroll={onScroll}
         onKeyDown={(event) => {
           if (event.altKey || event.ctrlKey || event.metaKey) return;
-          if (event.key === "ArrowDown") step(1);
-          else if (event.key === "ArrowUp") step(-1);
-          else if (event.key === "Home") focusFirst();
-          else if (event.key === "End") focusLast();
-          else if (event.key === "j" || event.key === "k") {
+          const key = shortcutKey(event);
+          if (key === "ArrowDown") step(1);
+          else if (key === "ArrowUp") step(-1);
+          else if (key === "Home") focusFirst();
+          else if (key === "End") focusLast();
+          else if (key === "j" || key === "k") {
             props.onKey(event, undefined);
             if (!event.defaultPrevented) return;
-            step(event.key === "j" ? 1 : -1);
+            step(key === "j" ? 1 : -1);
             return;
           } else {
             props.onKey(

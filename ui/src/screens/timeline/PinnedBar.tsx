@@ -3,6 +3,7 @@ import { useEffect, useState } from "react";
 import { List, Pin } from "lucide-react";
 import { IconButton } from "../../components/Button";
 import { Menu } from "../../components/Menu";
+import { PlainText } from "../../components/PlainText";
 import { langOf } from "../../domain/language";
 import { oneLineOf } from "../../domain/post";
 import { useLanguage, useText } from "../../i18n";
@@ -77,7 +78,7 @@ export function PinnedLine({ post }: { post: PostView }) {
   const line = oneLineOf(post, useText().files.counted);
   return (
     <bdi className="ellipsis" lang={langOf(line, language)}>
-      {line}
+      <PlainText text={line} />
     </bdi>
   );
 }

@@ -1,7 +1,7 @@
 // The timeline of the topic on screen, with its composer.
 import { useCallback, useEffect, useMemo, useRef, useState } from "react";
 import { Composer } from "../../components/Composer";
-import { isChosenByKeys, isSelectedByKeys, isTyping } from "../../components/focus";
+import { isChosenByKeys, isSelectedByKeys, isTyping, shortcutKey } from "../../components/focus";
 import { Notice, ReadFailed } from "../../components/Notice";
 import { OtherCopy } from "../../components/OtherCopy";
 import { StrandedPosts } from "../../components/RefusedPosts";
@@ -202,15 +202,16 @@ export function TimelineView({ topic, own }: TimelineProps) {
   const onKey = (event: React.KeyboardEvent, active: PostView | undefined) => {
     if (event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target)) return;
     const isOnPost = event.target instanceof HTMLElement && event.target.tagName === "ARTICLE";
-    if (event.key === "Escape") composer.current?.focus();
-    else if (event.key === "Enter" && isOnPost && active !== undefined) openThread(active);
+    const key = shortcutKey(event);
+    if (key === "Escape") composer.current?.focus();
+    else if (key === "Enter" && isOnPost && active !== undefined) openThread(active);
     else if (!singleKeys || !isOnPost || !isChosenByKeys()) return;
-    else if (event.key === "j" || event.key === "k") event.preventDefault();
+    else if (key === "j" || key === "k") event.preventDefault();
     else if (active === undefined || !isSelectedByKeys()) return;
-    else if (event.key === "e") setPickingId(active.event.id);
-    else if (event.key === "b") void toggleBookmark(id, active);
-    else if (event.key === "r") reply(active);
-    else if (event.key === "t") openThread(active);
+    else if (key === "e") setPickingId(active.event.id);
+    else if (key === "b") void toggleBookmark(id, active);
+    else if (key === "r") reply(active);
+    else if (key === "t") openThread(active);
     else return;
     event.preventDefault();
   };

@@ -10,7 +10,7 @@ import { isUnreachable } from "../../ipc/browser/errors";
 import { forget, keepAnyway } from "../app/storage";
 import { useToasts } from "../app/toasts";
 import { showCopies } from "../posts/copies";
-import { reopenEdit, useEdits } from "./edits";
+import { reopenEdit, useEdits, type Edit } from "./edits";
 import { CHANGE_PREFIX, pauseAfter, keyBehind, readChanges, type Act, type Change } from "./outbox";
 
 type Sender = {
@@ -48,12 +48,9 @@ export function addChange(
   sendChanges();
 }
 
-/** Ends the open edit, and sends its text. The edit comes back if the node refuses it. */
-export function saveEdit(allowsSecret: boolean): void {
-  const { edit, giveUp } = useEdits.getState();
-  if (edit === null || edit.text.trim() === "") return;
-  giveUp();
-  const { topic, id, author, text } = edit;
+/** Ends an edit, and sends its text. The edit comes back if the node refuses it. */
+export function saveEdit({ topic, id, author, text }: Edit, allowsSecret: boolean): void {
+  useEdits.getState().giveUp(id);
   addChange({ topic, post: id, author }, { kind: "edit", text, allowsSecret });
 }
 

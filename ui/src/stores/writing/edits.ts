@@ -1,5 +1,5 @@
-// The own post that is being given another text. One at a time; its text stays when something else
-// is done meanwhile, and is dropped when it is given up. changes.ts saves it.
+// The own posts that are being given another text. An edit stays open while the user does something
+// else, such as editing another post, and is dropped only when it is given up. changes.ts saves it.
 import { create } from "zustand";
 import { textOf } from "../../domain/post";
 import type { Text } from "../../i18n/en";
@@ -19,35 +19,43 @@ export type Edit = {
 };
 
 type EditStore = {
-  edit: Edit | null;
+  /** By the id of the post. */
+  edits: Readonly<Record<string, Edit>>;
+  /** The id of the edit that was opened or typed in last, whose field takes the focus. */
+  latest: string | null;
   begin: (topic: string, post: PostView) => void;
-  write: (text: string) => void;
-  giveUp: () => void;
+  write: (id: string, text: string) => void;
+  giveUp: (id: string) => void;
 };
 
 export const useEdits = create<EditStore>((set, get) => ({
-  edit: null,
+  edits: {},
+  latest: null,
   begin: (topic, post) => {
     const { id, pubkey: author } = post.event;
-    if (get().edit?.id === id) return;
-    set({ edit: { topic, id, author, text: textOf(post), error: null, secret: null } });
+    open(get().edits[id] ?? { topic, id, author, text: textOf(post), error: null, secret: null });
   },
-  write: (text) => {
-    const { edit } = get();
-    if (edit !== null) set({ edit: { ...edit, text, error: null, secret: null } });
+  write: (id, text) => {
+    const edit = get().edits[id];
+    if (edit !== undefined) open({ ...edit, text, error: null, secret: null });
   },
-  giveUp: () => {
-    set({ edit: null });
+  giveUp: (id) => {
+    const { [id]: _ended, ...edits } = get().edits;
+    set({ edits });
   },
 }));
 
+function open(edit: Edit): void {
+  useEdits.setState(({ edits }) => ({ edits: { ...edits, [edit.id]: edit }, latest: edit.id }));
+}
+
 /** Gives the user an edit back that was not stored. A toast offers it if it would not be seen. */
 export function reopenEdit(edit: Edit): void {
-  const isFree = useEdits.getState().edit === null;
-  if (isFree) useEdits.setState({ edit });
+  const isFree = Object.keys(useEdits.getState().edits).length === 0;
+  if (isFree) open(edit);
   if (isFree && useView.getState().topic === edit.topic) return;
   const run = () => {
-    useEdits.setState({ edit });
+    open(edit);
     showPostById(edit.topic, edit.id);
   };
   const action = { label: (t: Text) => t.open, run };
