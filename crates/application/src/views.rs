@@ -951,6 +951,10 @@ pub struct TopicView {
     pub posts: u64,
     /// Posts of others that have arrived since the topic was last read, and are not deleted.
     pub unread: u64,
+    /// Whether the user has marked it as unread. Absent if not.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_marked_unread: bool,
     /// How many of the unread posts arrived late, and so sort before a post that was already read. Absent if none did.
     #[serde(default, skip_serializing_if = "is_zero")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<u64>", optional))]

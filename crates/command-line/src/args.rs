@@ -1037,6 +1037,7 @@ const DEMO_EXAMPLES: AfterHelp = AfterHelp(&[
 ]);
 
 mod after_help;
+mod attention;
 mod backup;
 mod bookmarks;
 mod community;
@@ -1061,6 +1062,7 @@ mod timer;
 mod topics;
 mod web;
 
+pub use attention::{MarkUnreadArgs, TopicMuteArgs};
 pub use backup::{BackupArgs, RestoreArgs};
 pub use bookmarks::{BookmarkArgs, BookmarkCommand};
 pub use community::{

@@ -195,6 +195,9 @@ impl Chat {
         guard: &StopGuard,
     ) -> Result<Ended, Failure> {
         let mut events = self.begin(joined).await?;
+        if joined.is_marked_unread {
+            self.client.mark_topic_unread(&self.topic, false).await?;
+        }
         loop {
             let due = self.due();
             let step = tokio::select! {

@@ -2,7 +2,7 @@
 import { useLayoutEffect, useRef } from "react";
 import { createPortal } from "react-dom";
 import { useHasSheets } from "../stores/app/device";
-import { Menu, MenuItems, type MenuItem } from "./Menu";
+import { Menu, MenuItems, type MenuEntry } from "./Menu";
 import { Sheet } from "./Sheet";
 
 /** A place in the window, and the part of it that the menu belongs to. */
@@ -21,7 +21,7 @@ const EDGE_PX = 8;
 type ContextMenuProps = {
   at: Point;
   label: string;
-  items: readonly MenuItem[];
+  items: readonly MenuEntry[];
   onClose: () => void;
 };
 
@@ -39,7 +39,7 @@ export function ContextMenu({ at, label, items, onClose }: ContextMenuProps) {
       box.style.top = `${String(Math.max(EDGE_PX, y))}px`;
     };
     place();
-    // The items behind "More" take another room.
+    // The items of a second level take another room.
     const observer = new ResizeObserver(place);
     observer.observe(menu);
     return () => {

@@ -1,6 +1,6 @@
 // A small menu that floats at a button. Arrow keys move, Escape closes, the focus goes back.
 // On a touch screen it is a sheet.
-import { useEffect, useRef, useState, type ReactNode } from "react";
+import { useEffect, useRef, useState, type ReactNode, type RefObject } from "react";
 import { Check, ChevronRight, Ellipsis } from "lucide-react";
 import { useText } from "../i18n";
 import { useHasSheets } from "../stores/app/device";
@@ -18,11 +18,16 @@ export type MenuItem = {
   /** A floating menu has it one level down, behind "More". */
   isRare?: boolean;
   run: () => void;
+  items?: never;
 };
+
+/** An item, or an entry that leads to further items, which then take the place of the menu. */
+export type MenuEntry =
+  MenuItem | (Omit<MenuItem, "run" | "items"> & { run?: never; items: readonly MenuEntry[] });
 
 type MenuProps = {
   label: string;
-  items: readonly MenuItem[];
+  items: readonly MenuEntry[];
   onClose: () => void;
   side?: "up" | "down";
 };
@@ -38,9 +43,10 @@ export function Menu(props: MenuProps) {
 
 /** The menu within a sheet. */
 export function MenuItems({ label, items, onClose }: MenuProps) {
+  const box = useRef<HTMLDivElement>(null);
   return (
-    <div role="menu" aria-label={label}>
-      <Buttons items={items} tabIndex={0} onClose={onClose} />
+    <div ref={box} role="menu" aria-label={label} tabIndex={-1}>
+      <Buttons box={box} items={items} tabIndex={0} onClose={onClose} />
     </div>
   );
 }
@@ -48,12 +54,17 @@ export function MenuItems({ label, items, onClose }: MenuProps) {
 function FloatingMenu({ label, items, onClose, side = "down" }: MenuProps) {
   const t = useText();
   const box = useRef<HTMLDivElement>(null);
-  const [showsRare, setShowsRare] = useState(false);
   useEffect(() => borrowFocus(box.current), []);
   useEffect(() => {
-    moveFocus(box.current?.querySelector<HTMLElement>("[role^=menuitem]"));
-  }, [showsRare]);
+    focusFirst(box);
+  }, []);
   useDismiss(box, onClose);
+  const shown = items.filter(({ isRare }) => isRare !== true);
+  const rare = items.filter(({ isRare }) => isRare === true);
+  if (rare.length > 0) {
+    const icon = <Ellipsis size={16} strokeWidth={1.75} aria-hidden="true" />;
+    shown.push({ key: "rare", label: t.more, icon, items: rare });
+  }
   const move = (by: number) => {
     const all = [...(box.current?.querySelectorAll<HTMLElement>("[role^=menuitem]") ?? [])];
     const at = all.findIndex((item) => item === document.activeElement);
@@ -78,52 +89,51 @@ function FloatingMenu({ label, items, onClose, side = "down" }: MenuProps) {
         event.preventDefault();
       }}
     >
-      <Buttons
-        items={items.filter(({ isRare = false }) => isRare === showsRare)}
-        tabIndex={-1}
-        onClose={onClose}
-      />
-      {showsRare || !items.some(({ isRare }) => isRare) ? null : (
-        <button
-          type="button"
-          role="menuitem"
-          aria-haspopup="menu"
-          tabIndex={-1}
-          className="menu-item"
-          onClick={() => {
-            // The button leaves the page, and the menu would close without the focus.
-            box.current?.focus();
-            setShowsRare(true);
-          }}
-        >
-          <Ellipsis size={16} strokeWidth={1.75} aria-hidden="true" />
-          <span className="grow">{t.more}</span>
-          <ChevronRight size={14} strokeWidth={2} aria-hidden="true" />
-        </button>
-      )}
+      <Buttons box={box} items={shown} tabIndex={-1} onClose={onClose} />
     </div>
   );
 }
 
-type ButtonsProps = Pick<MenuProps, "items" | "onClose"> & { tabIndex: number };
+type Box = RefObject<HTMLDivElement | null>;
 
-function Buttons({ items, tabIndex, onClose }: ButtonsProps) {
-  return items.map((item) => (
+function focusFirst(box: Box): void {
+  moveFocus(box.current?.querySelector<HTMLElement>("[role^=menuitem]"));
+}
+
+type ButtonsProps = Pick<MenuProps, "items" | "onClose"> & { box: Box; tabIndex: number };
+
+function Buttons({ box, items, tabIndex, onClose }: ButtonsProps) {
+  const [opened, setOpened] = useState<string | null>(null);
+  useEffect(() => {
+    if (opened !== null) focusFirst(box);
+  }, [opened, box]);
+  const shown = items.find(({ key }) => key === opened)?.items ?? items;
+  return shown.map((item) => (
     <button
       key={item.key}
       type="button"
       role={item.isChecked === undefined ? "menuitem" : "menuitemradio"}
       aria-checked={item.isChecked}
+      aria-haspopup={item.items === undefined ? undefined : "menu"}
       tabIndex={tabIndex}
       className={item.isDanger === true ? "menu-item menu-danger" : "menu-item"}
       onClick={() => {
-        onClose();
-        item.run();
+        if (item.items === undefined) {
+          onClose();
+          item.run();
+        } else {
+          // The button leaves the page, and a floating menu would close without the focus.
+          box.current?.focus();
+          setOpened(item.key);
+        }
       }}
     >
       {item.icon}
       <span className="ellipsis grow">{item.label}</span>
       {item.isChecked === true ? <Check size={16} aria-hidden="true" /> : null}
+      {item.items === undefined ? null : (
+        <ChevronRight size={14} strokeWidth={2} aria-hidden="true" />
+      )}
     </button>
   ));
 }

@@ -9,6 +9,10 @@ export const firstMessagesOf = (topic: TopicView): readonly FirstLine[] => topic
 export const unreadIn = (topic: TopicView): number =>
   topic.unread + firstMessagesOf(topic).filter((message) => message.is_new).length;
 
+/** What a topic adds to a sum of unread messages. One that is only marked as unread adds one. */
+export const countedIn = (topic: TopicView): number =>
+  Math.max(unreadIn(topic), topic.is_marked_unread === true ? 1 : 0);
+
 /** The messages of a request, or one for the request itself. */
 export const unreadOf = ({ lines: messages = [] }: RequestView): number =>
   Math.max(1, messages.filter((message) => message.is_new).length);

@@ -75,6 +75,12 @@ export function listTime(at: number, now: number, language: Language): string {
   return format(at, language, { weekday: language === "ja" ? "long" : "short" });
 }
 
+/** "16:41" today, otherwise "14 May 16:41". */
+export function dayAndTime(at: number, now: number, language: Language): string {
+  const time = clock(at, language);
+  return dayOf(at) === dayOf(now) ? time : `${shortDay(at, now, language)} ${time}`;
+}
+
 /** The whole of a time, for a tooltip. */
 export function fullTime(at: number, language: Language): string {
   return format(at, language, { dateStyle: "full", timeStyle: "medium" });

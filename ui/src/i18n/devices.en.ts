@@ -283,6 +283,8 @@ export const devicesEn = {
       why: "Some private topics have no backup. If the computer is lost, you lose them.",
       setUp: "Set up backups",
       onComputer: "On the computer, run:",
+      fromPhone: "Open kukuri on your computer. It shows you there how to set up backups.",
+      putOff: "Remind me in a week",
     },
     decline: "I want no backup",
     sameDisk:

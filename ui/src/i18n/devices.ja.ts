@@ -280,6 +280,8 @@ export const devicesJa: typeof devicesEn = {
       why: "バックアップのない非公開トピックがあります。パソコンをなくすと失われます。",
       setUp: "バックアップを設定",
       onComputer: "パソコンで次を実行してください。",
+      fromPhone: "パソコンで kukuri を開くと、バックアップの設定方法が表示されます。",
+      putOff: "1 週間後に再表示",
     },
     decline: "バックアップは不要",
     sameDisk:

@@ -1,7 +1,7 @@
 // Everything the window says, in English. The Japanese has exactly the same keys; the compiler
 // holds it. Names that others chose come in isolated already.
 import type { Headcount } from "../domain/headcount";
-import { grouped, span } from "../domain/time";
+import { dayAndTime, grouped, span } from "../domain/time";
 import type { ClockDispute } from "../ipc/bindings";
 import { anywhereEn } from "./anywhere.en";
 import { bookmarksEn } from "./bookmarks.en";
@@ -142,6 +142,9 @@ export const en = {
   moveDown: "Move down",
   muteTopic: "Mute this topic",
   unmuteTopic: "Unmute this topic",
+  muteFor: { hour: "For 1 hour", eightHours: "For 8 hours", week: "For 1 week", always: "Always" },
+  mutedUntil: (at: number, now: number) => `Muted until ${dayAndTime(at, now, "en")}`,
+  mutedAlways: "Muted always",
   quiet: "muted",
   settings: "Settings",
   toggleTopics: "Topic list",

@@ -1,6 +1,6 @@
 // Everything the window says, in Japanese: です・ます, full-width （）：？, a half-width space
 // between Japanese and Latin letters or figures.
-import { grouped, span } from "../domain/time";
+import { dayAndTime, grouped, span } from "../domain/time";
 import type { Headcount } from "../domain/headcount";
 import { browsersJa } from "./browsers.ja";
 import { pushJa } from "./push.ja";
@@ -138,6 +138,9 @@ export const ja: Text = {
   moveDown: "下へ移動",
   muteTopic: "このトピックの通知を止める",
   unmuteTopic: "このトピックの通知を再開",
+  muteFor: { hour: "1 時間", eightHours: "8 時間", week: "1 週間", always: "再開するまで" },
+  mutedUntil: (at, now) => `${dayAndTime(at, now, "ja")} まで通知なし`,
+  mutedAlways: "再開するまで通知なし",
   quiet: "通知なし",
   settings: "設定",
   toggleTopics: "トピック一覧",

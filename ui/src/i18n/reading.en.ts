@@ -6,6 +6,9 @@ export const readingEn = {
   readBy: (n: number) => `Read by ${grouped(n)}`,
   markRead: "Mark as read",
   notMarked: "Could not mark as read",
+  markUnread: "Mark as unread",
+  markedUnread: "marked as unread",
+  notMarkedUnread: "Could not mark as unread",
   late: (n: number) =>
     n === 1 ? "1 earlier message arrived" : `${grouped(n)} earlier messages arrived`,
   dismissLate: "Dismiss and mark as read",

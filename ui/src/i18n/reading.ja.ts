@@ -7,6 +7,9 @@ export const readingJa: typeof readingEn = {
   readBy: (n) => `既読 ${grouped(n)}`,
   markRead: "既読にする",
   notMarked: "既読にできませんでした",
+  markUnread: "未読にする",
+  markedUnread: "未読の印あり",
+  notMarkedUnread: "未読にできませんでした",
   late: (n) => `遅れて届いたメッセージ ${grouped(n)} 件`,
   dismissLate: "既読にして閉じる",
   datedAhead: (n) =>

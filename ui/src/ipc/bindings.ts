@@ -3955,6 +3955,8 @@ export type TopicPreferences = {
   topic_id: TopicId;
   /** Whether it is muted on all devices. A muted topic never notifies. */
   is_muted: boolean;
+  /** When the mute ends. Absent if it has no end, or if the topic is not muted. */
+  muted_until?: string;
   /** Which posts notify on this device. */
   notify: NotifyLevel;
 };
@@ -4037,6 +4039,8 @@ export type TopicView = {
   posts: number;
   /** Posts of others that have arrived since the topic was last read, and are not deleted. */
   unread: number;
+  /** Whether the user has marked it as unread. Absent if not. */
+  is_marked_unread?: boolean;
   /** How many of the unread posts arrived late, and so sort before a post that was already read. Absent if none did. */
   late?: number;
   /**
@@ -4698,6 +4702,11 @@ export type Requests = {
   "topic.list": { args: Record<string, never>; result: Array<TopicView> };
   /** The membership log of a private topic: its invites, joins and removals. */
   "topic.log": { args: { topic: TopicRef }; result: LogView };
+  /**
+   * Marks a topic as unread on all devices, or removes that mark. Its posts stay read. A front end removes the mark
+   * when the user opens the topic.
+   */
+  "topic.mark_unread": { args: { topic: TopicRef; is_marked: boolean }; result: null };
   /** The members of a private topic. */
   "topic.members": { args: { topic: TopicRef }; result: MembersView };
   /**
@@ -4708,6 +4717,8 @@ export type Requests = {
   "topic.move": { args: { topic: TopicRef }; result: TopicView };
   /** What the user should know before moving to a recreated topic. `topic` is the old or the new one. */
   "topic.move_offer": { args: { topic: TopicRef }; result: MoveOfferView };
+  /** Mutes a topic on all devices, for up to a week from now. That replaces any earlier mute. */
+  "topic.mute_for": { args: { topic: TopicRef; duration_ms: number }; result: null };
   /** The preferences of each topic for which this person has ever chosen any. */
   "topic.preferences": { args: Record<string, never>; result: Array<TopicPreferences> };
   /**
@@ -4949,9 +4960,11 @@ export const METHODS: readonly string[] = [
   "topic.left",
   "topic.list",
   "topic.log",
+  "topic.mark_unread",
   "topic.members",
   "topic.move",
   "topic.move_offer",
+  "topic.mute_for",
   "topic.preferences",
   "topic.remake",
   "topic.remove",
@@ -5120,9 +5133,11 @@ export const BROWSER_METHODS: readonly string[] = [
   "topic.left",
   "topic.list",
   "topic.log",
+  "topic.mark_unread",
   "topic.members",
   "topic.move",
   "topic.move_offer",
+  "topic.mute_for",
   "topic.preferences",
   "topic.remove",
   "topic.revoke",

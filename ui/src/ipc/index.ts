@@ -358,6 +358,10 @@ export const setTopicPreferences = (
   is_muted: boolean | null,
   notify: NotifyLevel | null,
 ) => call("topic.set_preferences", { topic: ref(topic), is_muted, notify });
+export const muteTopicFor = (topic: TopicId, duration_ms: number) =>
+  call("topic.mute_for", { topic: ref(topic), duration_ms });
+export const markTopicUnread = (topic: TopicId, is_marked: boolean) =>
+  call("topic.mark_unread", { topic: ref(topic), is_marked });
 export const markInboxRead = (ids: string[], until: number | null) =>
   call("inbox.mark_read", { ids, until });
 export const ownDevices = () => call("device.list", {});

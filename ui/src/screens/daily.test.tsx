@@ -94,6 +94,7 @@ describe("a topic", () => {
     await choose(/写真/, "Move down");
     expect(names()[0]).toBe("写真フィルム");
     await choose(/global/, "Mute this topic");
+    await user.click(screen.getByRole("menuitem", { name: "Always" }));
     expect(row(/global/)).not.toHaveClass("row-unread");
   });
 });

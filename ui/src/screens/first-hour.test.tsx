@@ -54,6 +54,31 @@ it("reminds of keys without a backup, and leads to its form", async () => {
   await screen.findByRole("textbox", { name: "Folder" });
 });
 
+it("keeps the backup reminder while the node is away, and puts it off for a week", async () => {
+  const { user, mock } = await openFamily();
+  answerWith(mock, { "backup.unsaved": () => [FAMILY] });
+  const isShownAt = async (now: number) => {
+    const clock = vi.spyOn(Date, "now").mockReturnValue(now);
+    await act(useBackups.getState().loadUnsaved);
+    clock.mockRestore();
+    return screen.queryByText(/have no backup/) !== null;
+  };
+  await act(useBackups.getState().loadUnsaved);
+  await screen.findByText(/have no backup/);
+  answerWith(mock, {
+    "backup.unsaved": () => {
+      throw new Error("away");
+    },
+  });
+  expect(await isShownAt(Date.now())).toBe(true);
+  await user.click(screen.getByRole("button", { name: "Remind me in a week" }));
+  expect(screen.queryByText(/have no backup/)).toBeNull();
+  const inDays = (days: number) => Date.now() + days * 86_400_000;
+  expect(await isShownAt(inDays(6.9))).toBe(false);
+  expect(await isShownAt(inDays(7))).toBe(true);
+  expect(await isShownAt(inDays(-365))).toBe(true);
+});
+
 it("calls somebody away whose kukuri only runs", async () => {
   const { mock } = await openFamily();
   const { grandpa } = familyOf(mock.world);

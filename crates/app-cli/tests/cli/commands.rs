@@ -218,6 +218,44 @@ fn slow_muted_authors_are_not_shown() {
 
 #[test]
 #[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_topic_is_muted_for_a_while_and_marked_as_unread() {
+    for scene in Scene::both() {
+        let prints = |args: &[&str], part: &str| {
+            let said = scene.run(args);
+            assert!(said.out.contains(part), "{said:#?}");
+        };
+        let id = scene.json(&["topic", "join", "lobby"])["id"].take();
+        prints(
+            &["topic", "mute", "lobby", "--for", "8h"],
+            "#lobby is muted for another 8 h",
+        );
+        let listed = scene.json(&["topic", "mute"])["topics"][0].take();
+        assert_eq!(listed["topic_id"], id);
+        assert!(listed["muted_until"].is_string(), "{listed}");
+        let always = scene.json(&["topic", "mute", "lobby"]);
+        assert_eq!(always["is_muted"], true);
+        assert_eq!(always["muted_until"], Value::Null);
+        assert_eq!(
+            scene.json(&["topic", "mute", "lobby", "--undo"])["is_muted"],
+            false
+        );
+        prints(&["topic", "mute"], "you have muted no topic");
+
+        let is_marked = || scene.json(&["topic", "show", "lobby"])["is_marked_unread"] == true;
+        scene.json(&["topic", "mark-unread", "lobby"]);
+        prints(&["topic", "list"], "marked");
+        scene.json(&["read", "lobby", "--keep-unread"]);
+        assert!(is_marked());
+        // Without a node, reading writes nothing.
+        scene.json(&["read", "lobby"]);
+        assert_eq!(is_marked(), !scene.has_node());
+        scene.json(&["topic", "mark-unread", "lobby", "--undo"]);
+        assert!(!is_marked());
+    }
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
 fn slow_status_and_peers_tell_about_the_node() {
     for scene in Scene::both() {
         scene.json(&["topic", "join", "lobby"]);

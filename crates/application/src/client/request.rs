@@ -217,6 +217,22 @@ requests! {
     } -> (),
     pub fn set_topic_preferences = local.node()?.set_topic_preferences(&topic, is_muted, notify);
 
+    /// Mutes a topic on all devices, for up to a week from now. That replaces any earlier mute.
+    ///
+    /// # Errors
+    /// [`Code::Usage`] for 0 or a longer time; [`Code::NotJoined`], [`Code::NoNode`], [`Code::DiskFull`] and other
+    /// storage errors.
+    "topic.mute_for" [Window, Browser] TopicMuteFor { topic: TopicRef, duration_ms: u64 } -> (),
+    pub fn mute_topic_for = local.node()?.mute_topic_for(&topic, duration_ms);
+
+    /// Marks a topic as unread on all devices, or removes that mark. Its posts stay read. A front end removes the mark
+    /// when the user opens the topic.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::NoNode`], [`Code::DiskFull`] and other storage errors.
+    "topic.mark_unread" [Window, Browser] TopicMarkUnread { topic: TopicRef, is_marked: bool } -> (),
+    pub fn mark_topic_unread = local.node()?.mark_topic_unread(&topic, is_marked);
+
     /// Gives a topic a title on all devices of this person, or removes it. For a direct message, it sets the other
     /// person's nickname.
     ///

@@ -1,8 +1,8 @@
 //! The user's own settings and marks, which no other person sees and most of which follow them to all their devices.
 //!
-//! They are drafts, muted topics, nicknames, the people whose pictures are always shown, the labels of invites, the
-//! moderation that the user follows, their decisions after a theft, and the read marks of the inbox. Front ends change
-//! them through `requests`, and other use cases read them with a `Reader`.
+//! They are drafts, muted topics, topics marked as unread, nicknames, the people whose pictures are always shown, the
+//! labels of invites, the moderation that the user follows, their decisions after a theft, and the read marks of the
+//! inbox. Front ends change them through `requests`, and other use cases read them with a `Reader`.
 //!
 //! A preference is stored in one of two places:
 //!
@@ -55,9 +55,10 @@ pub(crate) use writes::{json, write};
 const PENDING: RecordKey<String> = text_key("pending/");
 
 /// The prefixes of the shared entries that `Writer::keep_locally` saves from a devices' topic that has been closed.
-const COPIED: [&str; 7] = [
+const COPIED: [&str; 8] = [
     draft_keys::SHARED_BY_ID,
     topics::MUTED,
+    topics::UNREAD,
     "invite-label/",
     names::PREFIX,
     shown::PREFIX,
@@ -97,7 +98,10 @@ pub(crate) struct Writer {
 pub(crate) fn changed_by(key: &str) -> Option<Changed> {
     if key == inbox::SHARED {
         Some(Changed::Inbox)
-    } else if key.starts_with(topics::MUTED) || key.starts_with(shown::PREFIX) {
+    } else if [topics::MUTED, topics::UNREAD, shown::PREFIX]
+        .iter()
+        .any(|prefix| key.starts_with(prefix))
+    {
         Some(Changed::Preferences)
     } else if [names::PREFIX, moves::MOVE, moves::STAY]
         .iter()

@@ -174,6 +174,7 @@ impl Stored {
                 original_title: (original != title).then_some(original),
                 title: Some(title),
                 notify: Some(choices.level(topic.id, topic.visibility)),
+                is_marked_unread: choices.is_marked_unread(topic.id),
             };
             views.push(TopicView::new(topic, details));
         }

@@ -166,21 +166,21 @@ impl Stored {
         let sources = self.load_sources(&topics, scope).await?;
         let received = first_messages::list_received(self.store.as_ref()).await?;
         for topic in topics {
-            // The first messages of a direct message arrive with its request, before they exist as posts.
-            if choices.notifying(&topic) == NotifyLevel::All {
-                posts += self.count_new_first_messages(&received, topic.id).await?;
-            }
             match choices.notifying(&topic) {
                 NotifyLevel::All => {
                     let source = &sources[&topic.id];
-                    posts += self.summarise_shown(source).await?.unread;
+                    // The first messages of a direct message arrive with its request, before they exist as posts.
+                    let mut unread = self.count_new_first_messages(&received, topic.id).await?;
+                    unread += self.summarise_shown(source).await?.unread;
                     for earlier in &source.earlier {
-                        posts += self
+                        unread += self
                             .store
                             .summary(*earlier, self.profile.author)
                             .await?
                             .unread;
                     }
+                    // A topic that the user has marked as unread counts as one post, if it has no unread ones.
+                    posts += unread.max(u64::from(choices.is_marked_unread(topic.id)));
                 }
                 NotifyLevel::Mine => on_mentions.push(topic),
                 NotifyLevel::None => {}

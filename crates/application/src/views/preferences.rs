@@ -1,9 +1,9 @@
 //! The views of the user's choices about notifications, of a post that causes one, and of what a change affects.
 
-use kukuri_domain::{TopicId, TopicName, topic::Visibility};
+use kukuri_domain::{TopicId, TopicName, UnixMs, topic::Visibility};
 use serde::{Deserialize, Serialize};
 
-use super::{PostView, topics};
+use super::{PostView, json, topics};
 
 /// Which posts of a topic cause a notification.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -36,6 +36,14 @@ pub struct TopicPreferences {
     pub topic_id: TopicId,
     /// Whether it is muted on all devices. A muted topic never notifies.
     pub is_muted: bool,
+    /// When the mute ends. Absent if it has no end, or if the topic is not muted.
+    #[serde(
+        default,
+        with = "json::time_option",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[cfg_attr(feature = "typescript", ts(optional, type = "string"))]
+    pub muted_until: Option<UnixMs>,
     /// Which posts notify on this device.
     pub notify: NotifyLevel,
 }

@@ -54,6 +54,7 @@ pub(crate) struct TopicDetails {
     pub original_title: Option<String>,
     pub texts: SharedTexts,
     pub notify: Option<NotifyLevel>,
+    pub is_marked_unread: bool,
 }
 
 /// The title and the description that admins have given a private topic.
@@ -115,6 +116,7 @@ impl TopicView {
             last_post: None,
             posts: summary.posts,
             unread: summary.unread,
+            is_marked_unread: details.is_marked_unread,
             late: summary.late,
             dated_ahead: summary.dated_ahead,
             last_post_at: summary.last_post_at,

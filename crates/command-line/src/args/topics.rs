@@ -9,6 +9,7 @@ use kukuri_terminal::language::pick;
 
 use super::{
     after_help::{AfterHelp, Examples, Text},
+    attention::{MARK_UNREAD_EXAMPLES, MarkUnreadArgs, TOPIC_MUTE_EXAMPLES, TopicMuteArgs},
     community::{FOUNDER_EXAMPLES, FounderArgs, ModeratorCommand, PAGE_EXAMPLES, TopicPageArgs},
     entries::ttl_ms,
     files::{PhotoArgs, TOPIC_PHOTO_EXAMPLES},
@@ -278,6 +279,18 @@ pub enum TopicCommand {
     ))]
     #[command(after_help = TIMER_EXAMPLES)]
     Timer(TimerArgs),
+    #[command(about = pick(
+        "Stop a topic's notifications, for a while or until you unmute it",
+        "トピックの通知を、しばらくの間、または解除するまで止める",
+    ))]
+    #[command(after_help = TOPIC_MUTE_EXAMPLES)]
+    Mute(TopicMuteArgs),
+    #[command(about = pick(
+        "Mark a topic as unread, to come back to it later",
+        "あとで見返せるように、トピックに未読の印を付ける",
+    ))]
+    #[command(after_help = MARK_UNREAD_EXAMPLES)]
+    MarkUnread(MarkUnreadArgs),
     #[command(about = pick(
         "Remove somebody from a private topic, so that they cannot read new messages",
         "非公開トピックから人を外し、新しいメッセージを読めないようにする",

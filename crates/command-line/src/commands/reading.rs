@@ -161,6 +161,7 @@ struct Shown {
     newest: Option<EventId>,
     ids: Vec<EventId>,
     first_messages: FirstMessages,
+    is_marked_unread: bool,
 }
 
 impl Shown {
@@ -171,12 +172,16 @@ impl Shown {
             newest: page.posts.first().map(|post| post.event.id()),
             ids: ids.collect(),
             first_messages: FirstMessages::default(),
+            is_marked_unread: page.topic.is_marked_unread,
         }
     }
 
     /// Without a node nothing is written for reading alone.
     async fn mark_read(&mut self, client: &Client, topic: &TopicRef) -> Result<(), Failure> {
         self.first_messages.mark_seen(client, topic.clone()).await?;
+        if std::mem::take(&mut self.is_marked_unread) && client.has_node() {
+            client.mark_topic_unread(topic, false).await?;
+        }
         match self.newest.take() {
             Some(newest) if client.has_node() => {
                 let ids = self.ids.clone();

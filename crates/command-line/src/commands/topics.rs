@@ -1,5 +1,6 @@
 //! `kukuri topic`: which function does what, and the commands that are not about private topics alone.
 
+mod attention;
 mod erasing;
 mod leaving;
 pub mod links;
@@ -100,6 +101,8 @@ pub async fn run(args: &ProfileArgs, command: &TopicCommand) -> Result<(), Failu
         },
         TopicCommand::Mailbox(options) => mailbox::run(args, options).await,
         TopicCommand::Timer(options) => timer::run(args, options).await,
+        TopicCommand::Mute(options) => attention::mute(args, options).await,
+        TopicCommand::MarkUnread(options) => attention::mark_unread(args, options).await,
         TopicCommand::Remove(options) => members::remove(args, options).await,
         TopicCommand::Confirm(options) => members::new_keys::confirm(args, options).await,
         TopicCommand::Remake(options) => members::new_keys::remake(args, options).await,

@@ -314,7 +314,10 @@ pub fn topics(topics: &[TopicView], now: UnixMs) -> String {
             },
             topic.neighbours.to_string(),
             grouped(topic.posts),
-            grouped(topic.unread + new_lines(topic)),
+            match topic.unread + new_lines(topic) {
+                0 if topic.is_marked_unread => say!("marked", "印あり"),
+                unread => grouped(unread),
+            },
             last_post(topic, now),
         ]
     }));
@@ -394,6 +397,9 @@ pub fn topic(topic: &TopicView, now: UnixMs) -> String {
         row(say!("members", "メンバー"), members),
         row(say!("messages", "メッセージ"), posts),
     ];
+    if topic.is_marked_unread {
+        lines.push(row(String::new(), say!("marked as unread", "未読の印あり")));
+    }
     lines.extend(
         topic
             .timer

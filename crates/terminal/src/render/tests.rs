@@ -449,6 +449,7 @@ pub(crate) fn topic() -> TopicView {
         shared_title: None,
         description: None,
         notify: None,
+        is_marked_unread: false,
         last_post: None,
         state: Some(ConnectionState::Joined),
         unread: 0,

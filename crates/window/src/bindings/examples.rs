@@ -464,6 +464,7 @@ fn topic(state: Option<ConnectionState>) -> TopicView {
         shared_title: shared_text.clone(),
         description: shared_text,
         notify: is_known.then_some(NotifyLevel::Mine),
+        is_marked_unread: false,
         last_post: (!is_known).then(|| Box::new(bare_post())),
         state,
         neighbours: 1,

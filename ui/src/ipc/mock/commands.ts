@@ -358,6 +358,8 @@ export function answersOf(world: World): Answers {
     "topic.set_timer": noTimers,
     "topic.dismiss_timer_notices": noTimers,
     "topic.trust_clock": noTimers,
+    "topic.mute_for": noTimers,
+    "topic.mark_unread": () => fail("refused", "the mock has no unread marks"),
     "mailbox.revert": noServers,
     "topic.unconfirmed": () => [],
     "pin.list": () => [],

@@ -9,6 +9,7 @@ import type { NotifyLevel, TopicView } from "../../ipc/bindings";
 import { useIsPhone } from "../../stores/app/device";
 import { muteTopic, notifyLevelOf, setNotifyLevel } from "../../stores/topics/preferences";
 import { useArrangement } from "../../stores/topics/arrangement";
+import { muteItem } from "../shell/topicMenu";
 
 const LEVELS: readonly NotifyLevel[] = ["all", "mine", "none"];
 
@@ -49,12 +50,15 @@ export function NotifyButton({ topic }: { topic: TopicView }) {
         <ContextMenu
           at={menuAt}
           label={t.notices.of(isolated(titleOf(topic)))}
-          items={LEVELS.map((one) => ({
-            key: one,
-            label: t.notices.kinds[one],
-            isChecked: one === level,
-            run: () => void choose(topic.id, one),
-          }))}
+          items={[
+            ...LEVELS.map((one) => ({
+              key: one,
+              label: t.notices.kinds[one],
+              isChecked: one === level,
+              run: () => void choose(topic.id, one),
+            })),
+            muteItem(topic, t),
+          ]}
           onClose={() => {
             setMenuAt(null);
           }}

@@ -89,7 +89,7 @@ describe("a private topic", () => {
     await topics().findByText(/Chapter 9/, { ignore: false });
     await user.click(panel().getByRole("button", { name: "Notify" }));
     expect(screen.getByRole("menuitemradio", { name: "All messages" })).toBeChecked();
-    await user.keyboard("{ArrowUp}{Enter}");
+    await user.keyboard("{ArrowUp}{ArrowUp}{Enter}");
     await panel().findByRole("button", { name: "Silent" });
     await waitFor(() => {
       expect(mock.world.preferences.get(FAMILY)?.notify).toBe("none");

@@ -4,6 +4,8 @@ import { ArchiveRestore } from "lucide-react";
 import { usePoll } from "../../components/usePoll";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
+import { useApp } from "../../stores/app/app";
+import { useHasSheets } from "../../stores/app/device";
 import { useView } from "../../stores/app/view";
 import { useBackups } from "../../stores/devices/backups";
 import { knownPeople, useContacts } from "../../stores/people/contacts";
@@ -16,13 +18,19 @@ export function BackupReminder() {
   const p = useText().devices.auto.reminder;
   const knowsSomebody = useContacts((store) => knownPeople(store.contacts).length > 0);
   const topics = useTopics((store) => store.topics.length);
-  const { unsaved, loadUnsaved } = useBackups();
+  const { unsaved, loadUnsaved, isPutOff, putOff } = useBackups();
+  const isHandheld = useHasSheets();
+  const profile = useApp(({ state }) =>
+    state.stage === "ready" ? state.status.profile : "default",
+  );
   const isDue = knowsSomebody && unsaved.length > 0;
   useEffect(() => {
     if (knowsSomebody) void loadUnsaved();
   }, [knowsSomebody, topics, loadUnsaved]);
   usePoll(isDue, ASK_MS, loadUnsaved);
-  if (!isDue) return null;
+  if (!isDue || isPutOff) return null;
+  // With "=", a name that begins with "-" is not taken for an option.
+  const program = profile === "default" ? "kukuri" : `kukuri --profile=${profile}`;
   const setUp = () => {
     useView.getState().openSettings("devices");
     useBackups.getState().setChoosing(true);
@@ -32,17 +40,25 @@ export function BackupReminder() {
       <ArchiveRestore size={16} strokeWidth={1.75} aria-hidden="true" />
       <div>
         <p>{p.why}</p>
-        {ipc.isBrowser() ? (
+        {!ipc.isBrowser() ? null : isHandheld ? (
+          <p>{p.fromPhone}</p>
+        ) : (
           <p>
             {p.onComputer}
             <br />
-            <code className="selectable">kukuri backup --auto FOLDER</code>
+            <code className="selectable">{program} backup --auto FOLDER</code>
           </p>
-        ) : (
-          <button type="button" className="link" onClick={setUp}>
-            {p.setUp}
-          </button>
         )}
+        <div className="reminder-links">
+          {ipc.isBrowser() ? null : (
+            <button type="button" className="link" onClick={setUp}>
+              {p.setUp}
+            </button>
+          )}
+          <button type="button" className="link" onClick={putOff}>
+            {p.putOff}
+          </button>
+        </div>
       </div>
     </div>
   );

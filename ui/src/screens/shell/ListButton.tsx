@@ -3,6 +3,7 @@
 import { ChevronLeft, PanelLeft } from "lucide-react";
 import { IconButton } from "../../components/Button";
 import { badge } from "../../domain/count";
+import { countedIn } from "../../domain/first-messages";
 import { isConversation } from "../../domain/groups";
 import { useText } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
@@ -13,7 +14,7 @@ import { useTopics } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
 
 const unreadIn = (topics: readonly TopicView[]) =>
-  topics.reduce((sum, topic) => sum + topic.unread, 0);
+  topics.reduce((sum, topic) => sum + countedIn(topic), 0);
 
 export function ListButton() {
   const t = useText();

@@ -16,6 +16,7 @@ import { useEntry } from "../../stores/entries/entry";
 import { useThread } from "../../stores/posts/thread";
 import { useTimeline } from "../../stores/posts/timeline";
 import { useTopic, useTopics } from "../../stores/topics/topics";
+import { watchOpenedTopics } from "../../stores/topics/unread-marks";
 import { useView, WIDE, type Tab } from "../../stores/app/view";
 import { NodeNotice } from "../browsers/NodeNotice";
 import {
@@ -111,6 +112,7 @@ export function Shell({ status }: { status: StatusView }) {
   useWriting();
   useTitle();
   useEffect(watchAttention, []);
+  useEffect(watchOpenedTopics, []);
   useNetworkWatch(id);
   const isJoined = useTopics((store) => store.topics.some((one) => one.id === id));
   const entryKey = useEntry((entry) => (entry.topic === id ? entry.key : null));

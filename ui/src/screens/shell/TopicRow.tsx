@@ -38,6 +38,7 @@ export const TopicRow = memo(function TopicRow({ topic, isChosen }: TopicRowProp
   const t = useText();
   const { id } = topic;
   const unread = unreadIn(topic);
+  const isMarked = topic.is_marked_unread === true;
   const isPinned = useArrangement((store) => store.pinned.includes(id));
   const isMuted = useArrangement((store) => store.muted.includes(id));
   const mentions = useMentions((store) => (isMuted ? 0 : (store.byTopic[id]?.length ?? 0)));
@@ -47,7 +48,7 @@ export const TopicRow = memo(function TopicRow({ topic, isChosen }: TopicRowProp
     if (isChosen) row.current?.scrollIntoView({ block: "nearest" });
   }, [isChosen]);
   const isTall = isConversation(topic);
-  const look = isMuted ? " row-muted" : unread > 0 ? " row-unread" : "";
+  const look = isMuted ? " row-muted" : unread > 0 || isMarked ? " row-unread" : "";
   const Body = isTall ? Conversation : Short;
   return (
     <li>
@@ -74,9 +75,15 @@ export const TopicRow = memo(function TopicRow({ topic, isChosen }: TopicRowProp
             </>
           }
           count={
-            unread === 0 && mentions === 0 ? null : (
+            unread > 0 || mentions > 0 ? (
               <Unread unread={unread} mentions={mentions} isAccent={isTall && !isMuted} />
-            )
+            ) : isMarked ? (
+              <span
+                className={isMuted ? "count-dot" : "count-dot count-accent"}
+                role="img"
+                aria-label={t.reading.markedUnread}
+              />
+            ) : null
           }
         />
       </button>

@@ -1,5 +1,5 @@
 // The numbers beside the inbox and the list.
-import { unreadIn, unreadOf } from "../../domain/first-messages";
+import { countedIn, unreadOf } from "../../domain/first-messages";
 import { countNews, useCommunities } from "../../stores/topics/community";
 import { countNew, useInbox } from "../../stores/posts/inbox";
 import { useMentions } from "../../stores/posts/mentions";
@@ -24,7 +24,7 @@ export function useListCount(): number {
   const mentions = useMentions((store) => store.byTopic);
   const posts = useTopics(({ topics }) =>
     topics.reduce((sum, topic) => {
-      const counts = { all: unreadIn(topic), mine: mentions[topic.id]?.length ?? 0, none: 0 };
+      const counts = { all: countedIn(topic), mine: mentions[topic.id]?.length ?? 0, none: 0 };
       return sum + counts[notifyLevelOf(topic, arrangement)];
     }, 0),
   );

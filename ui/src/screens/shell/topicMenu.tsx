@@ -11,6 +11,7 @@ import {
   KeyRound,
   LogOut,
   Mailbox,
+  MessageSquareDot,
   Pencil,
   Pin,
   PinOff,
@@ -20,7 +21,8 @@ import {
   UserPlus,
 } from "lucide-react";
 import { copyText } from "../../components/clipboard";
-import type { MenuItem } from "../../components/Menu";
+import type { MenuEntry, MenuItem } from "../../components/Menu";
+import { unreadIn } from "../../domain/first-messages";
 import { groupOf, isMember, takesInvites } from "../../domain/groups";
 import { canHaveMailbox } from "../../domain/mailbox";
 import { isNotes, originalTitleOf, titleOf } from "../../domain/names";
@@ -30,16 +32,47 @@ import { isBrowser } from "../../ipc";
 import type { TopicView } from "../../ipc/bindings";
 import { markTopicRead } from "../../stores/posts/actions";
 import { isTouch } from "../../stores/app/device";
-import { muteTopic } from "../../stores/topics/preferences";
+import { muteTopic, muteTopicFor } from "../../stores/topics/preferences";
 import { isMovable, moved, useArrangement } from "../../stores/topics/arrangement";
 import { useRoster } from "../../stores/private/roster";
 import { useTopics } from "../../stores/topics/topics";
+import { markTopicUnread } from "../../stores/topics/unread-marks";
 import { useView, type Overlay } from "../../stores/app/view";
 import { isOrdinaryMember, useRoster } from "../../stores/private/roster";
 
+const ICON = { size: 16, strokeWidth: 1.75, "aria-hidden": true } as const;
+const HOUR_MS = 3_600_000;
+const MUTES_MS = [
+  ["hour", HOUR_MS],
+  ["eightHours", 8 * HOUR_MS],
+  ["week", 7 * 24 * HOUR_MS],
+] as const;
+
 function item(key: string, label: string, Icon: typeof Pin, run: () => void): MenuItem {
-  return { key, label, icon: <Icon size={16} strokeWidth={1.75} aria-hidden="true" />, run };
+  return { key, label, icon: <Icon {...ICON} />, run };
 }
+
+/** Leads to the durations of a mute. For a muted topic it says until when, and offers to unmute. */
+export function muteItem({ id }: TopicView, t: Text): MenuEntry {
+  const { muted, mutedUntil } = useArrangement.getState();
+  const items = [
+    ...MUTES_MS.map(([key, ms]) =>
+      item(key, t.muteFor[key], BellOff, () => void muteTopicFor(id, ms)),
+    ),
+    item("always", t.muteFor.always, BellOff, () => void muteTopic(id, true)),
+  ];
+  const opener = { key: "mute", icon: <BellOff {...ICON} /> };
+  if (!muted.includes(id)) return { ...opener, label: t.muteTopic, items };
+  const until = mutedUntil?.[id];
+  return {
+    ...opener,
+    label: until === undefined ? t.mutedAlways : t.mutedUntil(until, Date.now()),
+    items: [item("unmute", t.unmuteTopic, Bell, () => void muteTopic(id, false)), ...items],
+  };
+}
+
+const unreadItem = ({ id }: TopicView, t: Text) =>
+  item("unread", t.reading.markUnread, MessageSquareDot, () => void markTopicUnread(id));
 
 const opens = (overlay: Overlay) => () => {
   useView.getState().setOverlay(overlay);
@@ -67,7 +100,7 @@ function renameAndLeave(topic: TopicView, t: Text): MenuItem[] {
   ];
 }
 
-export function headerMenu(topic: TopicView, t: Text): MenuItem[] {
+export function headerMenu(topic: TopicView, t: Text): MenuEntry[] {
   const open = (kind: "invite" | "changes" | "new-key" | "mailbox" | "timer") =>
     opens({ kind, topic: topic.id });
   const items: MenuItem[] = [];
@@ -86,7 +119,7 @@ export function headerMenu(topic: TopicView, t: Text): MenuItem[] {
     items.push(item("export", t.export.do, FolderDown, opens({ kind: "export", topic: topic.id })));
   if (!isTouch())
     items.push(item("keys", t.frame.shortcuts, Keyboard, opens({ kind: "shortcuts" })));
-  return [...items, ...renameAndLeave(topic, t)];
+  return [...items, muteItem(topic, t), unreadItem(topic, t), ...renameAndLeave(topic, t)];
 }
 
 function move(topic: TopicView, by: number): void {
@@ -98,17 +131,19 @@ function move(topic: TopicView, by: number): void {
   arrangement.setOrder([...beside, ...idsOf(topics.filter((other) => !isBeside(other)))]);
 }
 
-export function rowMenu(topic: TopicView, t: Text): MenuItem[] {
+export function rowMenu(topic: TopicView, t: Text): MenuEntry[] {
   const { id } = topic;
   const arrangement = useArrangement.getState();
-  const [isPinned, isMuted] = [arrangement.pinned.includes(id), arrangement.muted.includes(id)];
-  const items = [
+  const isPinned = arrangement.pinned.includes(id);
+  const items: MenuEntry[] = [
     item("pin", isPinned ? t.unpin : t.pin, isPinned ? PinOff : Pin, () => {
       arrangement.pin(id, !isPinned);
     }),
   ];
-  if (topic.unread > 0) {
+  if (topic.unread > 0 || topic.is_marked_unread === true) {
     items.push(item("read", t.reading.markRead, CheckCheck, () => void markTopicRead(id)));
+  } else if (unreadIn(topic) === 0) {
+    items.push(unreadItem(topic, t));
   }
   if (isMovable(topic, arrangement)) {
     items.push(
@@ -121,9 +156,7 @@ export function rowMenu(topic: TopicView, t: Text): MenuItem[] {
     );
   }
   items.push(
-    item("mute", isMuted ? t.unmuteTopic : t.muteTopic, isMuted ? Bell : BellOff, () => {
-      void muteTopic(id, !isMuted);
-    }),
+    muteItem(topic, t),
     // Others know it by its original name.
     item("copy", t.copyName, Copy, () => void copyText(originalTitleOf(topic) ?? titleOf(topic))),
   );

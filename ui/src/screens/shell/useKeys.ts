@@ -12,6 +12,7 @@ import {
   shortcutKey,
   typeInComposer,
 } from "../../components/focus";
+import { countedIn } from "../../domain/first-messages";
 import { takesInvites } from "../../domain/groups";
 import { textOf } from "../../i18n";
 import * as ipc from "../../ipc";
@@ -222,7 +223,7 @@ function moveTopic(by: number, isUnreadOnly: boolean): boolean {
   for (let step = 1; step <= topics.length; step += 1) {
     const next = topics[(at + by * step + topics.length * step) % topics.length];
     const isWanted =
-      !isUnreadOnly || (next !== undefined && next.unread > 0 && !muted.includes(next.id));
+      !isUnreadOnly || (next !== undefined && countedIn(next) > 0 && !muted.includes(next.id));
     if (next !== undefined && isWanted) {
       openTopic(next.id);
       return true;

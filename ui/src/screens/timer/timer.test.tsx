@@ -52,7 +52,7 @@ it("the menu of a private topic offers the timers in order, recommends a week, a
   expect(itemOf({ ...family, talk })).toBeUndefined();
   const set = vi.fn(() => null);
   answerWith(mock, { "topic.set_timer": set });
-  act(() => itemOf(family)?.run());
+  act(() => itemOf(family)?.run?.());
   const labels = (await screen.findAllByRole("radio")).map((one) => one.parentElement?.textContent);
   expect(labels.join()).toMatch(/^Off,1.day,1.week \(recommended\),4.weeks$/);
   await user.click(screen.getByRole("radio", { name: /1.day/ }));

@@ -105,7 +105,8 @@ export function partsOf(batch: NewsBatch): NewsParts {
       // The lines of a talk that has not opened are in its view.
       if (event.changed === "inbox") parts.touchesTopics = true;
       if (event.changed === "key_requests") parts.touchesRequests = true;
-      if (event.changed === "preferences") parts.touchesPreferences = true;
+      // A topic's view says whether it is marked as unread.
+      if (event.changed === "preferences") parts.touchesPreferences = parts.touchesTopics = true;
       if (event.changed === "names") parts.touchesNames = true;
       if (event.changed === "presence") parts.touchesPresence = true;
       continue;

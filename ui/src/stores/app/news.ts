@@ -15,6 +15,7 @@ import {
 } from "../topics/community";
 import { useContacts } from "../people/contacts";
 import { isPhone } from "./device";
+import { useBackups } from "../devices/backups";
 import { useDevices } from "../devices/devices";
 import { saveDrafts } from "../writing/drafts";
 import { recordOwnPosts } from "../writing/outbox";
@@ -82,10 +83,12 @@ export function showTopics(topics: readonly TopicView[], own: string): void {
   useTopics.getState().set(topics);
   const { topic, openTopic } = useView.getState();
   const last = lastTopic();
+  // Only the user opens a topic that they have marked as unread.
+  const unmarked = topics.filter((known) => known.is_marked_unread !== true);
   const first =
-    topics.find((known) => known.id === last) ??
-    topics.find((known) => known.unread > 0) ??
-    topics[0];
+    unmarked.find((known) => known.id === last) ??
+    unmarked.find((known) => known.unread > 0) ??
+    unmarked[0];
   // A phone begins with the list.
   if (topic === null && !isPhone() && first !== undefined) openTopic(first.id);
 }
@@ -331,6 +334,7 @@ export async function catchUp(own: string): Promise<void> {
   useTopics.getState().refresh();
   useInbox.getState().refresh();
   useRequests.getState().refresh();
+  void useBackups.getState().loadUnsaved();
   void loadPreferences().then(saveDrafts);
   await readAllAgain();
 }

@@ -2,11 +2,26 @@
 import { create } from "zustand";
 import * as ipc from "../../ipc";
 import type { TopicName } from "../../ipc/bindings";
+import { keep, kept } from "../app/storage";
 import { useDevices } from "./devices";
+
+const WEEK_MS = 7 * 24 * 3_600_000;
+const PUT_OFF = "backup-put-off";
+
+const isTime = (value: unknown): value is number => typeof value === "number";
+
+/** Whether the user has put the reminder off within a week. A time in the future comes from a wrong clock. */
+function isPutOff(): boolean {
+  const age = Date.now() - kept(PUT_OFF, isTime, 0);
+  return age >= 0 && age < WEEK_MS;
+}
 
 type BackupsStore = {
   /** The private topics whose keys are on this device only. */
   unsaved: readonly TopicName[];
+  /** Whether this window or browser hides the reminder for now. */
+  isPutOff: boolean;
+  putOff: () => void;
   /** Whether the form that switches automatic backups on is open. */
   isChoosing: boolean;
   setChoosing: (isChoosing: boolean) => void;
@@ -19,13 +34,19 @@ type BackupsStore = {
 
 export const useBackups = create<BackupsStore>((set, get) => ({
   unsaved: [],
+  isPutOff: false,
+  putOff: () => {
+    keep(PUT_OFF, Date.now());
+    set({ isPutOff: true });
+  },
   isChoosing: false,
   setChoosing: (isChoosing) => {
     set({ isChoosing });
   },
   loadUnsaved: async () => {
-    // A node of an earlier release cannot tell.
-    set({ unsaved: await ipc.unsavedTopics().catch(() => []) });
+    // The last answer stays while the node is out of reach. A node of an earlier release never answers.
+    const unsaved = await ipc.unsavedTopics().catch(() => get().unsaved);
+    set({ unsaved, isPutOff: isPutOff() });
   },
   load: async () => {
     await get().loadUnsaved();

@@ -18,6 +18,7 @@ import { useThread } from "./thread";
 import { useTimeline } from "./timeline";
 import { useToasts } from "../app/toasts";
 import { useTopics } from "../topics/topics";
+import { removeUnreadMark } from "../topics/unread-marks";
 import { useView } from "../app/view";
 
 /** Marks every post of a topic as read, also the late ones. */
@@ -28,6 +29,7 @@ export const markTopicRead = (topic: string) =>
       const query = { topic, limit: PAGE, before: null, author: null, roots: false };
       const newest = newestOf((await ipc.readPosts(query)).posts.toReversed(), Date.now());
       if (newest !== undefined) await ipc.markAllRead(topic, newest.event.id);
+      await removeUnreadMark(topic);
       useTopics.getState().refresh();
     },
   );

@@ -8,6 +8,8 @@ import { isStrings, keep, kept } from "../app/storage";
 export type Arrangement = {
   pinned: readonly string[];
   muted: readonly string[];
+  /** When the timed mutes end, in milliseconds by topic id. */
+  mutedUntil?: Readonly<Record<string, number>>;
   /** Topics that were moved, as they stand; the others follow by name. */
   order: readonly string[];
   /** The levels that the node has stored. Other topics have their default. */

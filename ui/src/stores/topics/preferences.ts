@@ -5,25 +5,53 @@ import { handOver } from "../app/handover";
 import { changed, useArrangement, type Arrangement } from "./arrangement";
 import { useToasts } from "../app/toasts";
 
+/** The longest wait for the end of a mute. A longer timer would be late after the computer has slept. */
+const RELOAD_MS_MAX = 60_000;
+/** The wait if a mute should have ended by this page's clock, but has not by the node's. */
+const RELOAD_OVERDUE_MS = 5000;
+
 /** Counts changes and loads, so that only the latest load is shown. */
 let version = 0;
+let reloadTimer: ReturnType<typeof setTimeout> | undefined;
 
 export async function loadPreferences(): Promise<void> {
   const own = (version += 1);
   if (!(await handOver())) return;
   // After a failure the arrangement keeps its copy.
   const all = await ipc.topicPreferences().catch(() => null);
-  if (all === null || own !== version) return;
-  useArrangement.setState({
-    muted: all.filter((one) => one.is_muted).map((one) => one.topic_id),
-    notices: Object.fromEntries(all.map((one) => [one.topic_id, one.notify])),
-  });
+  if (all !== null && own === version) {
+    const ends = all.flatMap(({ topic_id, muted_until }) =>
+      muted_until === undefined ? [] : [[topic_id, Date.parse(muted_until)] as const],
+    );
+    useArrangement.setState({
+      muted: all.filter((one) => one.is_muted).map((one) => one.topic_id),
+      mutedUntil: Object.fromEntries(ends),
+      notices: Object.fromEntries(all.map((one) => [one.topic_id, one.notify])),
+    });
+  }
+  reloadWhenMuteEnds();
 }
 
-/** Mutes a topic on all devices, or ends that. */
+/** No event tells of the end of a mute. The page asks again, because the node's clock decides. */
+function reloadWhenMuteEnds(): void {
+  clearTimeout(reloadTimer);
+  const ends = Object.values(useArrangement.getState().mutedUntil ?? {});
+  if (ends.length === 0) return;
+  const left = Math.min(...ends) - Date.now();
+  const wait = left > 0 ? Math.min(left, RELOAD_MS_MAX) : RELOAD_OVERDUE_MS;
+  reloadTimer = setTimeout(() => void loadPreferences(), wait);
+}
+
+/** Mutes a topic on all devices until the user unmutes it, or ends any mute. */
 export function muteTopic(topic: TopicId, isMuted: boolean): Promise<void> {
   const muted = changed(useArrangement.getState().muted, topic, isMuted);
   return change({ muted }, () => ipc.setTopicPreferences(topic, isMuted, null));
+}
+
+/** Mutes a topic on all devices for a while. */
+export function muteTopicFor(topic: TopicId, durationMs: number): Promise<void> {
+  const muted = changed(useArrangement.getState().muted, topic, true);
+  return change({ muted }, () => ipc.muteTopicFor(topic, durationMs));
 }
 
 /** Which posts of a topic notify. A node of an earlier release names no default. */

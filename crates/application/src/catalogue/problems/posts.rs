@@ -85,6 +85,9 @@ problems! {
         InvalidTimer => Usage,
             "a timer lasts from one day to four weeks, in whole seconds",
             "タイマーは 1 日から 4 週間まで、秒単位で指定してください";
+        InvalidMute => Usage,
+            "a timed mute must last more than 0 ms, and at most one week",
+            "ミュートの期間は、0 ミリ秒より長く、1 週間以内で指定してください";
         TimerChanged => Conflict,
             "the timer for disappearing messages has changed, so this message was not sent",
             "消えるメッセージのタイマーが変更されたため、このメッセージは送信しませんでした";

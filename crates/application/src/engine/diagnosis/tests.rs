@@ -35,6 +35,7 @@ pub(crate) fn alone() -> ExplainView {
         shared_title: None,
         description: None,
         notify: None,
+        is_marked_unread: false,
         last_post: None,
         state: Some(ConnectionState::Alone),
         neighbours: 0,

@@ -4,7 +4,7 @@
 
 use kukuri_domain::{AuthorId, EventId, TopicName, TopicRef};
 
-use super::{InviteLabel, Named, Nickname, write};
+use super::{InviteLabel, Named, Nickname, topics::Mute, write};
 use crate::{
     Failure,
     engine::{
@@ -61,12 +61,39 @@ impl Running {
         let writer = &self.devices.preferences;
         if let Some(is_muted) = is_muted {
             let shared = self.find_devices_topic().await?;
-            writer.set_muted(shared.as_ref(), topic, is_muted).await?;
+            writer
+                .set_mute(shared.as_ref(), topic, Mute::Lasting(is_muted))
+                .await?;
         }
         if let Some(level) = notify {
             writer.set_notify_level(topic, level).await?;
         }
         Ok(())
+    }
+
+    pub(crate) async fn mute_topic_for(
+        &self,
+        topic: &TopicRef,
+        duration_ms: u64,
+    ) -> Result<(), Failure> {
+        let mute = Mute::timed(self.stored.now(), duration_ms)?;
+        let topic = self.stored.find_topic(topic).await?.id;
+        let shared = self.find_devices_topic().await?;
+        let writer = &self.devices.preferences;
+        writer.set_mute(shared.as_ref(), topic, mute).await
+    }
+
+    pub(crate) async fn mark_topic_unread(
+        &self,
+        topic: &TopicRef,
+        is_marked: bool,
+    ) -> Result<(), Failure> {
+        let topic = self.stored.find_topic(topic).await?.id;
+        let shared = self.find_devices_topic().await?;
+        let writer = &self.devices.preferences;
+        writer
+            .set_marked_unread(shared.as_ref(), topic, is_marked)
+            .await
     }
 
     pub(crate) async fn label_invite(

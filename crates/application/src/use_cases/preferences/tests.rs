@@ -27,10 +27,12 @@ use crate::{
         store::MemoryStore,
         vault::FakeIdentity,
     },
-    views::{Changed, InboxItemView, NotifyLevel, TopicEvent, TopicPreferences},
+    views::{Alert, Changed, InboxItemView, NotifyLevel, TopicEvent, TopicPreferences},
 };
 
 const START: UnixMs = UnixMs(1_795_252_400_000);
+
+const HOUR_MS: u64 = 60 * 60 * 1_000;
 
 const YEAR_MS: i64 = 365 * 24 * 60 * 60 * 1_000;
 
@@ -141,6 +143,32 @@ impl Device {
         let all = self.client.topic_preferences().await.expect("read");
         let pair = |one: &TopicPreferences| (one.is_muted, one.notify);
         all.iter().map(pair).collect()
+    }
+
+    async fn mute_for(&self, duration_ms: u64) {
+        let muted = self.client.mute_topic_for(lobby(), duration_ms).await;
+        muted.expect("muted");
+    }
+
+    /// Whether the lobby is muted, and until when.
+    async fn mute(&self) -> (bool, Option<UnixMs>) {
+        let all = self.client.topic_preferences().await.expect("read");
+        all.first()
+            .map_or((false, None), |one| (one.is_muted, one.muted_until))
+    }
+
+    async fn mark_unread(&self, is_marked: bool) {
+        let marked = self.client.mark_topic_unread(lobby(), is_marked).await;
+        marked.expect("stored");
+    }
+
+    async fn is_marked_unread(&self) -> bool {
+        let topic = self.client.topic(lobby()).await;
+        topic.expect("joined").is_marked_unread
+    }
+
+    async fn badge(&self) -> u64 {
+        self.client.unread().await.expect("counted").total
     }
 
     async fn inbox(&self) -> Vec<InboxItemView> {
@@ -258,6 +286,117 @@ async fn a_later_device_gets_mutes_and_its_changes_come_back() {
     second.choose(Some(false), None).await;
     changed(&mut events, Changed::Preferences).await;
     assert_eq!(first.chosen().await, [(false, NotifyLevel::All)]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_timed_mute_outlasts_a_restart_and_ends_by_itself() {
+    let hub = Hub::new();
+    let ann = Device::new(&hub, 1, 1).await;
+    let (_bob, posts) = posts_of_bob(&hub, &ann, &["hello"]).await;
+    ann.choose(Some(true), Some(NotifyLevel::All)).await;
+    let end = UnixMs(ann.client.now().0 + HOUR_MS);
+    ann.mute_for(HOUR_MS).await;
+
+    let ann = ann.restart().await;
+    let notifying = async || {
+        let found = ann.client.notifications(lobby(), posts.clone()).await;
+        found.expect("read").len()
+    };
+    tokio::time::sleep(Duration::from_millis(end.0 - ann.client.now().0 - 1_000)).await;
+    assert_eq!(ann.mute().await, (true, Some(end)));
+    assert_eq!((notifying().await, ann.badge().await), (0, 0));
+    tokio::time::sleep(Duration::from_secs(1)).await;
+    assert_eq!(ann.mute().await, (false, None));
+    assert_eq!((notifying().await, ann.badge().await), (1, 1));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_timed_mute_lasts_at_most_a_week() {
+    let hub = Hub::new();
+    let ann = Device::new(&hub, 1, 1).await;
+    let week_ms = 7 * 24 * HOUR_MS;
+    for duration_ms in [0, week_ms + 1, u64::MAX] {
+        let refused = ann.client.mute_topic_for(lobby(), duration_ms).await;
+        assert_eq!(refused.expect_err("refused").code, Code::Usage);
+    }
+    assert_eq!(ann.mute().await, (false, None));
+    ann.mute_for(week_ms).await;
+    assert!(ann.mute().await.0);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_clock_that_goes_back_does_not_lengthen_a_mute() {
+    let clock = TokioClock::new(START);
+    let hub = Hub::new();
+    let ann = Device::with_clock(&hub, 1, 1, clock.clone()).await;
+    ann.mute_for(HOUR_MS).await;
+    clock.set_ahead_ms(-60_000);
+    assert!(ann.mute().await.0);
+    clock.set_ahead_ms(-YEAR_MS);
+    assert_eq!(ann.mute().await, (false, None));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_timed_mute_reaches_other_devices_and_is_no_mute_for_a_released_one() {
+    let hub = Hub::new();
+    let first = Device::new(&hub, 1, 1).await;
+    let second = first.pair(&hub).await;
+    let id = first.client.topic(lobby()).await.expect("joined").id;
+    let key = format!("muted-topic/{id}");
+    // A released version mutes only for `true`, and writes that or `false`.
+    for (text, is_muted) in [("true", true), ("false", false)] {
+        let since = first.client.now().0;
+        first.mute_for(HOUR_MS).await;
+        let timed = (true, Some(UnixMs(since + HOUR_MS)));
+        until("it arrives", async || second.mute().await == timed).await;
+        let shared = format!(r#"{{"since":{since},"duration_ms":{HOUR_MS}}}"#);
+        assert_eq!(second.raw(&key).await, shared);
+
+        second.write_raw(&key, text).await;
+        until("it is replaced", async || {
+            first.mute().await == (is_muted, None)
+        })
+        .await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_empty_topic_is_marked_as_unread_over_a_restart_and_on_all_devices() {
+    let hub = Hub::new();
+    let first = Device::new(&hub, 1, 1).await;
+    first.mark_unread(true).await;
+    assert!(first.is_marked_unread().await);
+    let second = first.pair(&hub).await;
+    until("it arrives", async || second.is_marked_unread().await).await;
+
+    let mut events = first.client.subscribe_all().await.expect("a node");
+    second.mark_unread(false).await;
+    changed(&mut events, Changed::Preferences).await;
+    until("it is gone", async || !first.is_marked_unread().await).await;
+    first.mark_unread(true).await;
+    assert!(first.restart().await.is_marked_unread().await);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_marked_topic_counts_once_and_does_not_notify_again() {
+    let hub = Hub::new();
+    let ann = Device::new(&hub, 1, 1).await;
+    let (_bob, posts) = posts_of_bob(&hub, &ann, &["hello"]).await;
+    ann.choose(None, Some(NotifyLevel::All)).await;
+    ann.mark_unread(true).await;
+    assert_eq!(ann.badge().await, 1);
+    ann.mark_unread(false).await;
+    ann.client.mark_read(lobby(), posts[0]).await.expect("read");
+
+    let mut alerts = ann.client.alerts().await.expect("a node");
+    assert!(matches!(alerts.next().await, Some(Alert::Count(0))));
+    ann.mark_unread(true).await;
+    let next = tokio::time::timeout(PATIENCE, alerts.next()).await;
+    assert!(matches!(next, Ok(Some(Alert::Count(1)))));
+    assert!(tokio::time::timeout(PATIENCE, alerts.next()).await.is_err());
+    assert_eq!(ann.client.topic(lobby()).await.expect("joined").unread, 0);
+    ann.mute_for(HOUR_MS).await;
+    assert_eq!(ann.badge().await, 0);
 }
 
 #[tokio::test(start_paused = true)]

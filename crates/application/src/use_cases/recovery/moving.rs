@@ -386,7 +386,7 @@ impl Recovery {
         }
     }
 
-    /// Moves the nickname from one topic to the other, and copies whether it is muted and its notification level.
+    /// Moves the nickname from one topic to the other, and copies its mute and its notification level.
     async fn hand_over_settings(&self, from: TopicId, to: TopicId) -> Result<(), Failure> {
         let preferences = &self.devices.preferences;
         let reader = preferences.reader().await?;
@@ -401,9 +401,9 @@ impl Recovery {
                 .await?;
         }
         let choices = reader.choices().await?;
-        if choices.is_muted(from) != choices.is_muted(to) {
+        if choices.mute(from) != choices.mute(to) {
             preferences
-                .set_muted(shared.as_ref(), to, choices.is_muted(from))
+                .set_mute(shared.as_ref(), to, choices.mute(from))
                 .await?;
         }
         let level = choices.level(from, Visibility::Private);
