@@ -34,7 +34,6 @@ import { markTopicRead } from "../../stores/posts/actions";
 import { isTouch } from "../../stores/app/device";
 import { muteTopic, muteTopicFor } from "../../stores/topics/preferences";
 import { isMovable, moved, useArrangement } from "../../stores/topics/arrangement";
-import { useRoster } from "../../stores/private/roster";
 import { useTopics } from "../../stores/topics/topics";
 import { markTopicUnread } from "../../stores/topics/unread-marks";
 import { useView, type Overlay } from "../../stores/app/view";
