@@ -7,6 +7,7 @@ use crate::{
     entry::{Entry, EntryValue},
     id::AuthorId,
     limits::{PAGE_DESCRIPTION_CHARS_MAX, TOPIC_TITLE_CHARS_MAX},
+    text_form::is_deceptive,
 };
 
 /// The key of the title.
@@ -36,8 +37,8 @@ impl SharedText {
     /// Returns the text as it is stored and shown, which may be empty. Returns `None` if it is too long, or is a title
     /// with a line break or another control character.
     ///
-    /// A title stands within other text, as in a notification. So it loses the invisible characters that would turn
-    /// the direction of that text.
+    /// A title loses the invisible characters that a name must not have. They could turn the direction of the text
+    /// around it, or hide that it equals another topic's name.
     pub fn clean(self, text: &str) -> Option<String> {
         if self == Self::Description {
             let text = text.trim();
@@ -47,7 +48,7 @@ impl SharedText {
         if text.trim().contains(char::is_control) {
             return None;
         }
-        let visible = text.replace(is_invisible, "");
+        let visible = text.replace(is_deceptive, "");
         let title = Vec::from_iter(visible.split_whitespace()).join(" ");
         let fits = title.chars().nth(TOPIC_TITLE_CHARS_MAX).is_none();
         fits.then_some(title)
@@ -68,20 +69,6 @@ impl SharedText {
     }
 }
 
-/// Whether `c` sets the direction of text, or has no width. The joiners are left out, as scripts and emoji need them.
-fn is_invisible(c: char) -> bool {
-    matches!(
-        c,
-        '\u{061c}'
-            | '\u{200b}'
-            | '\u{200e}'
-            | '\u{200f}'
-            | '\u{202a}'..='\u{202e}'
-            | '\u{2060}'..='\u{206f}'
-            | '\u{feff}'
-    )
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -95,6 +82,7 @@ mod tests {
             ("\u{202e}Sato\u{2069}", Some("Sato")),
             ("\u{200f}משפחה", Some("משפחה")),
             ("👩\u{200d}👧", Some("👩\u{200d}👧")),
+            ("Sa\u{ad}to", Some("Sato")),
             ("\u{200b} ", Some("")),
             ("two\nlines", None),
             ("\u{1b}[2J", None),

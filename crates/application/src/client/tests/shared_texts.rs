@@ -141,6 +141,21 @@ async fn a_title_that_another_topic_has_is_shown_with_the_name() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_title_that_a_direct_message_has_is_shown_with_the_name() {
+    let hub = Hub::new();
+    let [aya, ken, _] = three(&hub).await;
+    aya.found_family(&[]).await;
+    aya.talk(&ken).await;
+    let named = aya.client.set_nickname(ken.client.author(), Some("Papa"));
+    named.await.expect("set");
+    for title in ["@ken", "Papa"] {
+        aya.set_title(FAMILY, title).await;
+        let expected = format!("{title} (kitamura family)");
+        assert_eq!(aya.shown_title(FAMILY).await, expected);
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_recreated_topic_keeps_the_owners_own_text_but_not_one_that_she_only_copied() {
     let hub = Hub::new();
     let [aya, ken, _] = three(&hub).await;

@@ -13,7 +13,7 @@ use kukuri_domain::{
 
 use crate::{
     Failure,
-    engine::{members, topic_names::is_talk_name},
+    engine::{members, talks::all_talks, topic_names::is_talk_name},
     use_cases::{
         context::Stored,
         preferences::{Named, Names},
@@ -49,6 +49,12 @@ impl Stored {
             let shown = nickname.or(title.map(|title| title.text));
             called.extend(shown.map(|shown| (topic.id, comparable(&shown))));
             called.push((topic.id, comparable(topic.name.as_str())));
+        }
+        // A direct message is shown under the name of its person.
+        for talk in all_talks(self.store.as_ref()).await? {
+            let nickname = names.get(Named::Person(talk.person));
+            let shown = nickname.or(self.get_author(talk.person).await?.name);
+            called.extend(shown.map(|shown| (talk.topic, comparable(&shown))));
         }
         for (topic, texts) in &mut all {
             let title = texts.title.as_ref().map(|title| comparable(&title.text));
