@@ -44,7 +44,7 @@ export function nameOf(author: AuthorView): string {
   return nicknames.get(author.pubkey) ?? profileNameOf(author);
 }
 
-type Titled = Pick<TopicView, "name" | "title" | "original_title" | "talk">;
+type Titled = Pick<TopicView, "name" | "title" | "original_title" | "shared_title" | "talk">;
 
 let notes = { own: "", title: () => "" };
 
@@ -69,6 +69,16 @@ export function originalTitleOf(topic: Titled): string | null {
   const { talk, original_title } = topic;
   const original = talk === undefined ? cleanName(original_title ?? "") : profileNameOf(talk.with);
   return original === "" || original === titleOf(topic) ? null : original;
+}
+
+/** What all members call a topic. It never has a name that only the user has for the topic. */
+export function commonTitleOf(topic: Titled): string {
+  return cleanName(topic.shared_title?.text ?? "") || (originalTitleOf(topic) ?? titleOf(topic));
+}
+
+/** The name by which a topic is found. An admin's title is none: joining it would lead into a public topic. */
+export function nameToCopy(topic: Titled): string {
+  return topic.shared_title === undefined ? commonTitleOf(topic) : topic.name;
 }
 
 let graphemes: Intl.Segmenter | undefined;

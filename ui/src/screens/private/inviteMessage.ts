@@ -1,7 +1,7 @@
 // The message that hands an invite over in another app: who invites to what, what to do, and the invite.
 import { useRead } from "../../components/useRead";
 import { inviteLink } from "../../domain/invite-link";
-import { isolated, originalTitleOf, titleOf } from "../../domain/names";
+import { commonTitleOf, isolated } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { TopicView } from "../../ipc/bindings";
@@ -19,8 +19,7 @@ export function useInviteMessage(topic: TopicView): (invite: string) => string {
   const ofSession = useLink((link) => link.appUrl);
   // After a failure the message has the bare invite, which works too.
   const appUrl = useRead(readAppUrl, []).value ?? ofSession;
-  // A name that the user gave the topic is theirs alone.
-  const title = isolated(originalTitleOf(topic) ?? titleOf(topic));
+  const title = isolated(commonTitleOf(topic));
   const who = p.invites(name === null ? null : isolated(name), title);
   const words = `${who}\n${appUrl === null ? p.paste : p.open}`.replace(LAYOUT_MARKS, "");
   return (invite) => `${words}\n\n${appUrl === null ? invite : inviteLink(appUrl, invite)}`;

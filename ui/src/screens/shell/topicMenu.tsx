@@ -25,7 +25,7 @@ import type { MenuEntry, MenuItem } from "../../components/Menu";
 import { unreadIn } from "../../domain/first-messages";
 import { groupOf, isMember, takesInvites } from "../../domain/groups";
 import { canHaveMailbox } from "../../domain/mailbox";
-import { isNotes, originalTitleOf, titleOf } from "../../domain/names";
+import { isNotes, nameToCopy } from "../../domain/names";
 import { canHaveTimer } from "../../domain/timer";
 import type { Text } from "../../i18n";
 import { isBrowser } from "../../ipc";
@@ -156,8 +156,7 @@ export function rowMenu(topic: TopicView, t: Text): MenuEntry[] {
   }
   items.push(
     muteItem(topic, t),
-    // Others know it by its original name.
-    item("copy", t.copyName, Copy, () => void copyText(originalTitleOf(topic) ?? titleOf(topic))),
+    item("copy", t.copyName, Copy, () => void copyText(nameToCopy(topic))),
   );
   return [...items, ...renameAndLeave(topic, t)];
 }
