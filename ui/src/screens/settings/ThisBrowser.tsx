@@ -4,6 +4,7 @@ import { Smartphone } from "lucide-react";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
 import { useRead } from "../../components/useRead";
+import { commandLine } from "../../domain/command";
 import { isolated } from "../../domain/names";
 import { useText } from "../../i18n";
 import { setNotifiesInBackground, useNotifiesInBackground } from "../../stores/browser/background";
@@ -43,22 +44,21 @@ export function ThisBrowser({ profile }: { profile: string }) {
 }
 
 const COMMANDS = [
-  ["export", "kukuri export TOPIC FOLDER"],
-  ["phone", "kukuri web add"],
-  ["computer", "kukuri device add"],
+  ["export", "export TOPIC FOLDER"],
+  ["phone", "web add"],
+  ["computer", "device add"],
 ] as const;
 
 /** How to do what a browser may not, because it gets no keys and names no path. */
 function OnTheComputer({ profile }: { profile: string }) {
   const t = useText().browsers.settings;
-  const option = profile === "default" ? "" : ` --profile ${profile}`;
   return COMMANDS.map(([task, command]) => (
     <section key={task} className="setting">
       <h3 className="setting-label">{t.tasks[task].title}</h3>
       <p className="help">{t.tasks[task].inApp}</p>
       <p className="help">{t.inTerminal}</p>
       <p className="help selectable">
-        <code>{command + option}</code>
+        <code>{commandLine(profile, command)}</code>
       </p>
     </section>
   ));

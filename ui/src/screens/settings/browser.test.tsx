@@ -10,9 +10,9 @@ vi.mock("../../stores/browser/session", async (original) => ({
 }));
 
 it.each([
-  ["Export a topic", /desktop app.*“Export”.*kukuri export TOPIC FOLDER --profile work$/],
-  ["Add a phone", /desktop app.*“Use kukuri on your phone”.*kukuri web add --profile work$/],
-  ["Add a computer", /desktop app.*“Add a device”.*kukuri device add --profile work$/],
+  ["Export a topic", /desktop app.*“Export”.*kukuri --profile=work export TOPIC FOLDER$/],
+  ["Add a phone", /desktop app.*“Use kukuri on your phone”.*kukuri --profile=work web add$/],
+  ["Add a computer", /desktop app.*“Add a device”.*kukuri --profile=work device add$/],
 ])("%s is explained for the app and the terminal", (name, how) => {
   freshMock();
   render(<ThisBrowser profile="work" />);

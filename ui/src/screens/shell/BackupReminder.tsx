@@ -2,6 +2,7 @@
 import { useEffect } from "react";
 import { ArchiveRestore } from "lucide-react";
 import { usePoll } from "../../components/usePoll";
+import { commandLine } from "../../domain/command";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import { useApp } from "../../stores/app/app";
@@ -29,8 +30,6 @@ export function BackupReminder() {
   }, [knowsSomebody, topics, loadUnsaved]);
   usePoll(isDue, ASK_MS, loadUnsaved);
   if (!isDue || isPutOff) return null;
-  // With "=", a name that begins with "-" is not taken for an option.
-  const program = profile === "default" ? "kukuri" : `kukuri --profile=${profile}`;
   const setUp = () => {
     useView.getState().openSettings("devices");
     useBackups.getState().setChoosing(true);
@@ -46,7 +45,7 @@ export function BackupReminder() {
           <p>
             {p.onComputer}
             <br />
-            <code className="selectable">{program} backup --auto FOLDER</code>
+            <code className="selectable">{commandLine(profile, "backup --auto FOLDER")}</code>
           </p>
         )}
         <div className="reminder-links">
