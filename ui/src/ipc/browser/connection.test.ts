@@ -49,7 +49,6 @@ afterAll(() => {
   vi.unstubAllGlobals();
 });
 
-vi.spyOn(document, "hasFocus").mockReturnValue(true);
 const takeNotices = vi.fn();
 const events = openEventStream(takeNotices);
 const greet = (id: number) => streams.at(-1)?.write(`id: ${String(id)}\ndata: {"events":[]}\n\n`);
@@ -138,6 +137,14 @@ it("keeps the stream of the leading tab, and confirms nothing in the background"
   isLeading.setState(false);
   expect(streams[0]?.signal.aborted).toBe(true);
   setHidden(false);
+});
+
+it("stays online while it is visible without the focus", async () => {
+  const hasFocus = vi.spyOn(document, "hasFocus").mockReturnValue(false);
+  await pass(10_000);
+  await greet(2);
+  expect(confirmed).toEqual(["2"]);
+  hasFocus.mockRestore();
 });
 
 it("repeats a write with its id, and gives each write another one", async () => {

@@ -1,12 +1,12 @@
-// The node's event stream. It connects again with back-off, and goes on after the last message. A page in
-// the foreground confirms what it gets, so that the node sends no notification. In the background, the leading tab
+// The node's event stream. It connects again with back-off, and goes on after the last message. A visible
+// page confirms what it gets, so that the node sends no notification. Of the hidden tabs, the leading one
 // keeps its stream, and hears there when a notification is due.
 import type { NewsBatch } from "../bindings";
 import { confirmEvents, sessionResultOf } from "./http";
 import { isTunnel } from "./node";
 import { hasArrivedWithin, recordAnswer, recordSilence, reach } from "./reach";
 import { messageParser } from "./sse";
-import { isInForeground, isLeading } from "./tabs";
+import { isLeading } from "./tabs";
 import { dropToken, session, sessionHeaders } from "./token";
 import { fetchNode } from "./tunnel";
 
@@ -45,7 +45,7 @@ export function openEventStream(takeNotices: () => void): EventStream {
   });
 
   const askForNotices = () => {
-    if (isLeading.getState() && !isInForeground()) takeNotices();
+    if (isLeading.getState() && document.hidden) takeNotices();
   };
 
   /** Reads until the stream ends. `onPiece` hears of everything that comes, also of comments. */
@@ -77,7 +77,7 @@ export function openEventStream(takeNotices: () => void): EventStream {
         isFirst = false;
       }
       if (failures === 0) recordAnswer();
-      if (lastId !== null && isInForeground() && performance.now() - confirmedAt >= CONFIRM_MS) {
+      if (lastId !== null && !document.hidden && performance.now() - confirmedAt >= CONFIRM_MS) {
         confirmedAt = performance.now();
         void confirmEvents(lastId);
       }
@@ -124,24 +124,15 @@ export function openEventStream(takeNotices: () => void): EventStream {
   };
 
   const reconnect = () => void connect();
-  let wasInForeground = isInForeground();
-  const followForeground = () => {
-    const hasLeft = wasInForeground && !isInForeground();
-    wasInForeground = isInForeground();
-    if (!hasLeft || connection === null || lastId === null) return;
-    // What the page showed last needs no notification.
-    void confirmEvents(lastId).then(askForNotices);
-  };
-  window.addEventListener("focus", followForeground);
-  window.addEventListener("blur", followForeground);
   document.addEventListener("visibilitychange", () => {
-    followForeground();
+    // What the page showed last needs no notification.
+    if (document.hidden && connection !== null && lastId !== null)
+      void confirmEvents(lastId).then(askForNotices);
     // A phone may have cut the stream of a hidden page without a word.
     if (!document.hidden || !mayListen()) reconnect();
   });
   isLeading.subscribe(() => {
     if (document.hidden) reconnect();
-    else if (isOpen) askForNotices();
   });
   window.addEventListener("online", reconnect);
   session.subscribe(reconnect);

@@ -7,9 +7,6 @@ const NAME = `kukuri.${NODE_PREFIX}leading-tab`;
 
 export const isLeading = createStore<boolean>(() => false);
 
-/** Whether the user looks at this tab. */
-export const isInForeground = (): boolean => !document.hidden && document.hasFocus();
-
 /** Withdraws this tab's last request for the lead. */
 let resign = (): void => undefined;
 
