@@ -37,3 +37,18 @@ fn a_title_and_a_description_are_shown_and_commands_keep_the_name() {
     .out;
     assert!(removed.contains("the topic has no title"), "{removed}");
 }
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_joining_by_a_title_warns_that_the_topic_is_public() {
+    let mika = named("mika");
+    create(&mika, "family");
+    let set = ["topic", "title", "family", "Sato Family", "--wait", "0"];
+    ok(&mika, &set);
+    let warning = "your private topic with this title is named #family";
+    ok(&mika, &["topic", "join", "Sato Family"]).check(0, &["is a public topic", warning]);
+    for name in ["lobby", "family"] {
+        let said = ok(&mika, &["topic", "join", name]);
+        assert!(!said.err.contains(warning), "{said:#?}");
+    }
+}

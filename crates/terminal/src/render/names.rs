@@ -50,3 +50,13 @@ pub fn public_now(name: &TopicName) -> String {
         topic = name
     )
 }
+
+/// The name of the `public` topic that was joined is also the title or the nickname of a `private` one.
+pub fn only_a_title(public: &TopicName, private: &TopicName) -> String {
+    say!(
+        "#{public} is a public topic, which strangers can read; your private topic with this title is named #{private}",
+        "#{public} は公開トピックで、知らない人も読めます。同じタイトルの非公開トピックの名前は #{private} です",
+        public = public,
+        private = private
+    )
+}

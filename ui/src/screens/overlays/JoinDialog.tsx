@@ -12,9 +12,9 @@ import { isTopicLink } from "../../domain/link";
 import { isolated } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import * as ipc from "../../ipc";
-import type { FoundSecret, TopicView } from "../../ipc/bindings";
+import type { FoundSecret } from "../../ipc/bindings";
 import { isTouch } from "../../stores/app/device";
-import { normalized, openAdded } from "../../stores/topics/joining";
+import { findByTitle, normalized, openAdded } from "../../stores/topics/joining";
 import { readTopicLink } from "../../stores/topics/topic-links";
 import { useTopics } from "../../stores/topics/topics";
 import { useView, type Adding, type Overlay } from "../../stores/app/view";
@@ -35,8 +35,8 @@ export function JoinDialog({ opened, onClose }: JoinProps) {
   const [error, setError] = useState(opened.error ?? null);
   /** A secret that this dialog does not take. */
   const [secret, setSecret] = useState<FoundSecret | null>(null);
-  /** The user's private topic of the typed name. */
-  const [own, setOwn] = useState<TopicView | null>(null);
+  /** The user's private topic of the typed name or title. */
+  const [own, setOwn] = useState(() => (kind === "public" ? findByTitle(name) : null));
   const [why, setWhy] = useState<string | null>(null);
   const [isBusy, setBusy] = useState(false);
   const isByInvite = kind === "invite";
@@ -66,7 +66,9 @@ export function JoinDialog({ opened, onClose }: JoinProps) {
   const joinOrMake = async (isPublic: boolean) => {
     const { join, create } = useTopics.getState();
     const wanted = name.trim();
-    const added = await (kind === "private" ? create(wanted) : join(wanted, isPublic));
+    const titled = isPublic ? null : findByTitle(wanted);
+    const added =
+      kind === "private" ? await create(wanted) : (titled ?? (await join(wanted, isPublic)));
     if ("code" in added) setError(added);
     else if (kind === "private") openAdded(added, wanted);
     else if (added.visibility === "private") setOwn(added);

@@ -1,4 +1,5 @@
 // Opens topics that the user names or adds.
+import { originalTitleOf, titleOf } from "../../domain/names";
 import type { TopicView } from "../../ipc/bindings";
 import { useTopics } from "./topics";
 import { useView, whenNoDialogIsOpen } from "../app/view";
@@ -7,16 +8,31 @@ import { useView, whenNoDialogIsOpen } from "../app/view";
 export const normalized = (name: string): string =>
   name.trim().replace(/^#/, "").trim().replace(/\s+/gu, " ").normalize("NFC").toLowerCase();
 
-/** Opens the topic of this name, and joins it if necessary. If Rust refuses, the join dialog asks. */
+/** The private topic whose title or nickname this is, unless a topic has this name. Joining it would join a public one. */
+export function findByTitle(typed: string): TopicView | null {
+  const name = normalized(typed);
+  const { topics } = useTopics.getState();
+  if (name === "" || topics.some((topic) => topic.name === name)) return null;
+  const hasTitle = (topic: TopicView) =>
+    [titleOf(topic), originalTitleOf(topic), topic.shared_title?.text].some(
+      (title) => normalized(title ?? "") === name,
+    );
+  return topics.find((topic) => topic.visibility === "private" && hasTitle(topic)) ?? null;
+}
+
+/**
+ * Opens the topic of this name, and joins it if necessary. If it is only the title of a private topic, or if Rust
+ * refuses, the join dialog asks.
+ */
 export async function openByName(name: string): Promise<void> {
-  const joined = await useTopics.getState().join(name, false);
+  const joined = findByTitle(name) === null ? await useTopics.getState().join(name, false) : null;
   const { openTopic, setOverlay } = useView.getState();
-  if (!("code" in joined)) {
+  if (joined !== null && !("code" in joined)) {
     openTopic(joined.id);
     return;
   }
   whenNoDialogIsOpen(() => {
-    setOverlay({ kind: "join", as: "public", name, error: joined });
+    setOverlay({ kind: "join", as: "public", name, ...(joined === null ? {} : { error: joined }) });
   });
 }
 

@@ -2,7 +2,7 @@
 
 use kukuri_application::{catalogue::problems::TopicProblem, views::TopicView};
 use kukuri_domain::{
-    TopicRef,
+    TopicName, TopicRef,
     roster::{LINK_SCHEME, SecretKind},
     topic::{TopicLink, Visibility},
 };
@@ -11,6 +11,7 @@ use kukuri_terminal::{
     console::{Console, aside},
     qr,
     references::post_ref,
+    render,
 };
 use kukuri_wiring::Need;
 use serde_json::json;
@@ -49,12 +50,12 @@ impl<'a> Target<'a> {
         is_public: bool,
         yes: bool,
     ) -> Result<TopicView, Failure> {
-        match self {
+        let view = match self {
             Self::Link(link) => {
                 let view = client.join_link(&link.to_string(), is_public).await?;
                 match link.founder {
-                    Some(founder) => offer_founder(client, console, &view, founder, yes).await,
-                    None => Ok(view),
+                    Some(founder) => offer_founder(client, console, &view, founder, yes).await?,
+                    None => view,
                 }
             }
             Self::Name(topic, text) => {
@@ -62,8 +63,29 @@ impl<'a> Target<'a> {
                 if is_meant_as_link(text) && !is_public && client.topic(topic).await.is_err() {
                     return Err(TopicProblem::DamagedLink.into());
                 }
-                client.join_topic(topic, is_public, Some(*text)).await
+                client.join_topic(topic, is_public, Some(*text)).await?
             }
+        };
+        if view.visibility == Visibility::Public {
+            warn_of_private_titles(client, console, &view.name).await;
+        }
+        Ok(view)
+    }
+}
+
+/// Warns of each private topic that the user sees under the name of the `public` one. They may have meant that topic,
+/// but a title or a nickname finds none.
+async fn warn_of_private_titles(client: &Client, console: Console, public: &TopicName) {
+    // The topic is joined by now, so a list that cannot be read must not fail the command.
+    let topics = client.topics().await.unwrap_or_default();
+    for topic in &topics {
+        let shared = topic.shared_title.iter().map(|title| &title.text);
+        let mut titles = shared.chain(&topic.title).chain(&topic.original_title);
+        if topic.visibility == Visibility::Private
+            && topic.name != *public
+            && titles.any(|title| title.parse::<TopicName>().is_ok_and(|name| name == *public))
+        {
+            console.warn(&render::names::only_a_title(public, &topic.name));
         }
     }
 }
