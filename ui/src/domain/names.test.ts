@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { commonTitleOf, nameToCopy } from "./names";
+import { nameToCopy } from "./names";
 
-it("invites to a topic under its title alone, and copies its name", () => {
+it("copies a topic's name, and neither its title nor its nickname", () => {
   const by = { pubkey: "aa", npub: "npub1aa", name: "Aya" };
   const titled = {
     name: "in-laws",
@@ -9,8 +9,7 @@ it("invites to a topic under its title alone, and copies its name", () => {
     original_title: "Sato Family (in-laws)",
     shared_title: { text: "Sato Family", by },
   };
-  expect(commonTitleOf(titled)).toBe("Sato Family");
   expect(nameToCopy(titled)).toBe("in-laws");
   const nicknamed = { name: "lobby", title: "Hall", original_title: "Lobby" };
-  expect([commonTitleOf(nicknamed), nameToCopy(nicknamed)]).toEqual(["Lobby", "Lobby"]);
+  expect(nameToCopy(nicknamed)).toBe("Lobby");
 });

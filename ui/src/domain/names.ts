@@ -71,14 +71,9 @@ export function originalTitleOf(topic: Titled): string | null {
   return original === "" || original === titleOf(topic) ? null : original;
 }
 
-/** What all members call a topic. It never has a name that only the user has for the topic. */
-export function commonTitleOf(topic: Titled): string {
-  return cleanName(topic.shared_title?.text ?? "") || (originalTitleOf(topic) ?? titleOf(topic));
-}
-
 /** The name by which a topic is found. An admin's title is none: joining it would lead into a public topic. */
 export function nameToCopy(topic: Titled): string {
-  return topic.shared_title === undefined ? commonTitleOf(topic) : topic.name;
+  return topic.shared_title === undefined ? (originalTitleOf(topic) ?? titleOf(topic)) : topic.name;
 }
 
 let graphemes: Intl.Segmenter | undefined;

@@ -1,13 +1,17 @@
 // The title that an admin has given a private topic: where it must not be taken for a name, and who changed it.
-import { act, screen } from "@testing-library/react";
+import { act, renderHook, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { en } from "../../i18n/en";
+import type { TopicView } from "../../ipc/bindings";
 import { FAMILY } from "../../ipc/mock/family";
 import { KEN } from "../../ipc/mock/people";
 import { useView } from "../../stores/app/view";
 import { openByName } from "../../stores/topics/joining";
-import { argsOf, changeTopic, openFamily } from "../../testing/app";
+import { useTopics } from "../../stores/topics/topics";
+import { answerWith, argsOf, changeTopic, openFamily } from "../../testing/app";
+import { useInviteMessage } from "../private/inviteMessage";
 
+const titled = (text: string) => ({ title: text, shared_title: { text, by: KEN } });
 const button = (name: string) => screen.getByRole("button", { name });
 
 it("asks before it joins the public topic that is named like a private topic's title", async () => {
@@ -23,4 +27,13 @@ it("asks before it joins the public topic that is named like a private topic's t
   expect(argsOf(mock, "topic.join")).toEqual([]);
   await user.click(button(en.private.add.joinPublic));
   expect(argsOf(mock, "topic.join")).toHaveLength(1);
+});
+
+it("names the topic in an invite's message as the check of the invite does", async () => {
+  const { mock } = await openFamily();
+  const claims = { topic: "famly", spelling: "Famly", once: true, expires_at: null, words: "" };
+  answerWith(mock, { "ticket.preview": () => ({ ...claims, inviter: KEN }) });
+  const topic = { ...(useTopics.getState().topics[0] as TopicView), ...titled("The Satos") };
+  const { result } = renderHook(() => useInviteMessage(topic, "kukuri1abc"));
+  await waitFor(() => expect(result.current).toContain("invites you to “Famly”"));
 });

@@ -87,7 +87,7 @@ export function MadeInvite({ topic, id }: { topic: TopicView; id: string }) {
 
 function Ways({ topic, ticket }: { topic: TopicView; ticket: string }) {
   const p = useText().private.invite;
-  const message = useInviteMessage(topic)(ticket);
+  const message = useInviteMessage(topic, ticket);
   return (
     <>
       <QrCode text={ticket} />

@@ -1,7 +1,7 @@
 // The message that hands an invite over in another app: who invites to what, what to do, and the invite.
 import { useRead } from "../../components/useRead";
 import { inviteLink } from "../../domain/invite-link";
-import { commonTitleOf, isolated } from "../../domain/names";
+import { isolated, nameToCopy } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { TopicView } from "../../ipc/bindings";
@@ -13,14 +13,19 @@ const LAYOUT_MARKS = /[\u200b\u2068\u2069]/g;
 
 const readAppUrl = async () => (ipc.isBrowser() ? null : (await ipc.browsers()).app_url);
 
-export function useInviteMessage(topic: TopicView): (invite: string) => string {
+export function useInviteMessage(topic: TopicView, invite: string): string {
   const p = useText().private.invite.message;
   const name = useOwn()?.name ?? null;
   const ofSession = useLink((link) => link.appUrl);
   // After a failure the message has the bare invite, which works too.
   const appUrl = useRead(readAppUrl, []).value ?? ofSession;
-  const title = isolated(commonTitleOf(topic));
-  const who = p.invites(name === null ? null : isolated(name), title);
+  // The message must name the topic as the check of the invite will. Behind a title, only the invite has that name.
+  const hasTitle = topic.shared_title !== undefined;
+  const claims = useRead(hasTitle ? ipc.readInvite : null, [invite]).value;
+  const topicName = hasTitle ? (claims?.spelling ?? claims?.topic) : nameToCopy(topic);
+  const code = appUrl === null ? invite : inviteLink(appUrl, invite);
+  if (topicName === undefined) return code;
+  const who = p.invites(name === null ? null : isolated(name), isolated(topicName));
   const words = `${who}\n${appUrl === null ? p.paste : p.open}`.replace(LAYOUT_MARKS, "");
-  return (invite) => `${words}\n\n${appUrl === null ? invite : inviteLink(appUrl, invite)}`;
+  return `${words}\n\n${code}`;
 }
