@@ -186,3 +186,12 @@ it("sends a choice once, and after what an earlier release stored", async () => 
   const sent = mock.calls.filter((call) => call.name === "topic.set_preferences");
   expect(sent.map((call) => call.args)).toMatchObject([{ notify: "all" }, { notify: "none" }]);
 });
+
+it("knows the end of a timed mute before the node answers", async () => {
+  const topic = topicId("rust-jp");
+  const mutedUntil = { [topic]: Date.now() + 3_600_000 };
+  (await start()).useArrangement.setState({ muted: [topic], mutedUntil });
+  vi.resetModules();
+  const { useArrangement } = await import("../topics/arrangement");
+  expect(useArrangement.getState().mutedUntil).toEqual(mutedUntil);
+});

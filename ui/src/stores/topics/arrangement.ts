@@ -42,8 +42,8 @@ export const useArrangement = create<ArrangementStore>((set, get) => ({
   },
 }));
 
-useArrangement.subscribe(({ pinned, muted, order, notices = {} }) => {
-  keep("shelf", { pinned, muted, order, notices });
+useArrangement.subscribe(({ pinned, muted, mutedUntil = {}, order, notices = {} }) => {
+  keep("shelf", { pinned, muted, mutedUntil, order, notices });
 });
 
 const byName = new Intl.Collator("ja", { numeric: true });
