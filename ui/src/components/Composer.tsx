@@ -53,6 +53,7 @@ import { PlainText } from "./PlainText";
 import { RefusedPosts } from "./RefusedPosts";
 import { SecretNotice } from "./SecretNotice";
 import { TimerLine } from "./TimerLine";
+import { TitleNotice } from "./TitleNotice";
 import { useEnterPosts } from "./useEnterPosts";
 import { useHasFocus } from "./useHasFocus";
 
@@ -304,6 +305,7 @@ export function Composer(props: ComposerProps) {
           }}
         />
       )}
+      <TitleNotice id={destination.topic} onDismissed={refocus} />
       <TimerLine id={destination.topic} onDismissed={refocus} />
       <div
         ref={frame}

@@ -65,6 +65,7 @@ export const frameEn = {
     description: "Description",
     staysWithTimer: "The title and the description do not disappear as messages do.",
     titleBy: (name: string) => `${name} set the title.`,
+    changed: (name: string, title: string) => `${name} changed the title to “${title}”.`,
     descriptionBy: (name: string) => `${name} wrote the description.`,
     failed: "Could not save the change",
   },

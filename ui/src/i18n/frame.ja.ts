@@ -54,6 +54,7 @@ export const frameJa: typeof frameEn = {
     description: "説明",
     staysWithTimer: "メッセージが消えても、タイトルと説明は消えません。",
     titleBy: (name) => `${name} さんがタイトルを設定しました。`,
+    changed: (name, title) => `${name} さんがタイトルを「${title}」に変更しました。`,
     descriptionBy: (name) => `${name} さんが説明を書きました。`,
     failed: "変更を保存できませんでした",
   },

@@ -3580,6 +3580,8 @@ export type SharedTextView = {
   text: string;
   /** The admin who set it. */
   by: AuthorView;
+  /** The id of the write that set it. */
+  revision: EventId;
 };
 
 /** What the window shows of all settings. */

@@ -32,6 +32,8 @@ pub struct SharedTextView {
     pub text: String,
     /// The admin who set it.
     pub by: AuthorView,
+    /// The id of the write that set it.
+    pub revision: EventId,
 }
 
 /// A topic's id and name, for a front end that refers to the topic again later.

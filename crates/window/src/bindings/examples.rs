@@ -437,6 +437,7 @@ fn topic(state: Option<ConnectionState>) -> TopicView {
         Box::new(SharedTextView {
             text: "Sato Family".to_owned(),
             by: author(None),
+            revision: EventId([4; 32]),
         })
     });
     TopicView {

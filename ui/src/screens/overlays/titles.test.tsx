@@ -11,7 +11,7 @@ import { useTopics } from "../../stores/topics/topics";
 import { answerWith, argsOf, changeTopic, openFamily } from "../../testing/app";
 import { useInviteMessage } from "../private/inviteMessage";
 
-const titled = (text: string) => ({ title: text, shared_title: { text, by: KEN } });
+const titled = (text: string) => ({ title: text, shared_title: { text, by: KEN, revision: text } });
 const button = (name: string) => screen.getByRole("button", { name });
 
 it("asks before it joins the public topic that is named like a private topic's title", async () => {
@@ -36,4 +36,18 @@ it("names the topic in an invite's message as the check of the invite does", asy
   const topic = { ...(useTopics.getState().topics[0] as TopicView), ...titled("The Satos") };
   const { result } = renderHook(() => useInviteMessage(topic, "kukuri1abc"));
   await waitFor(() => expect(result.current).toContain("invites you to “Famly”"));
+});
+
+it("says who has changed the title, until the user dismisses that change", async () => {
+  const { mock, user } = await openFamily();
+  const notice = () => screen.queryByText(/changed the title/);
+  changeTopic(mock, FAMILY, titled("The Satos"));
+  expect(notice()).toHaveTextContent(/Ken.* changed the title to “.The Satos.”/);
+  await user.click(button("OK"));
+  expect(notice()).toBeNull();
+  changeTopic(mock, FAMILY, titled("Home"));
+  expect(notice()).toHaveTextContent("Home");
+  const shared_title = { text: "Ours", by: mock.world.own, revision: "own" };
+  changeTopic(mock, FAMILY, { shared_title });
+  expect(notice()).toBeNull();
 });

@@ -87,7 +87,8 @@ impl Stored {
             };
             if let Some(text) = which.read(&entry, &admins) {
                 let by = self.get_author(entry.rank.author).await?;
-                *field = Some(Box::new(SharedTextView { text, by }));
+                let revision = write.event.id();
+                *field = Some(Box::new(SharedTextView { text, by, revision }));
             }
         }
         Ok(texts)
