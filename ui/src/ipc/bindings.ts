@@ -3574,16 +3574,6 @@ export type SettingsChange = {
   app_url?: string;
 };
 
-/** The title or the description of a private topic, which all members see. */
-export type SharedTextView = {
-  /** The text, which is never empty. */
-  text: string;
-  /** The admin who set it. */
-  by: AuthorView;
-  /** The id of the write that set it. */
-  revision: EventId;
-};
-
 /** What the window shows of all settings. */
 export type SettingsView = {
   /**
@@ -3647,6 +3637,16 @@ export type SettingsView = {
   was_asked_before_closing: boolean;
   /** Whether name and topics were chosen once. */
   is_started: boolean;
+};
+
+/** The title or the description of a private topic, which all members see. */
+export type SharedTextView = {
+  /** The text, which is never empty. */
+  text: string;
+  /** The admin who set it. */
+  by: AuthorView;
+  /** The id of the write that set it. */
+  revision: EventId;
 };
 
 /** How far a browser has come with signing in. */
