@@ -654,7 +654,7 @@ async fn no_request_of_the_window_reaches_the_topic_of_the_devices() {
                 "file": format!("{other}-1"), "files": [], "is_kept": true,
                 "into": "lobby", "is_pinned": true, "browser": "x", "folder": "x", "duration_ms": 0,
                 "about": "x", "people": [], "word": "hide", "is_hidden": true, "keeps_labels": true,
-                "old": "lobby",
+                "old": "lobby", "is_marked": true,
             });
             params[field] = json!(spelling);
             let request = serde_json::from_value(json!({ method.name: params }));
