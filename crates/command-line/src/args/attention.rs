@@ -19,7 +19,7 @@ pub struct TopicMuteArgs {
     ))]
     pub topic: Option<String>,
     #[arg(help = pick(
-        "How long: 1h (an hour), 8h or 1w (a week); without it, until you unmute the topic",
+        "How long: 1h (an hour), 8h or 1w (a week); without it, until you undo it",
         "期間: 1h（1 時間）、8h、1w（1 週間）。省略すると解除するまで続く",
     ))]
     #[arg(

@@ -280,7 +280,7 @@ pub enum TopicCommand {
     #[command(after_help = TIMER_EXAMPLES)]
     Timer(TimerArgs),
     #[command(about = pick(
-        "Stop a topic's notifications, for a while or until you unmute it",
+        "Stop a topic's notifications, for a while or until you undo it",
         "トピックの通知を、しばらくの間、または解除するまで止める",
     ))]
     #[command(after_help = TOPIC_MUTE_EXAMPLES)]
