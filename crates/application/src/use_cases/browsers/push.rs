@@ -47,12 +47,12 @@ impl State {
         Vec::from_iter(of.filter_map(|record| Some((record.id.clone(), record.push.clone()?))))
     }
 
-    /// Returns the browsers that get notifications, by push or through their page.
+    /// Returns the browsers for which notifications are queued: all that are signed in.
+    ///
+    /// A node that has just started cannot know which pages will come to take theirs, and the messages that it has
+    /// missed often arrive before a hidden tab has connected again.
     fn recipients(&self) -> Vec<BrowserId> {
-        let is_taken_by_page =
-            |id: &BrowserId| self.queues.get(id).is_some_and(PushQueue::is_taken_by_page);
         signed_in(&self.records)
-            .filter(|record| record.push.is_some() || is_taken_by_page(&record.id))
             .map(|record| record.id.clone())
             .collect()
     }
@@ -162,7 +162,7 @@ impl Browsers {
         })
     }
 
-    /// Follows the node's alerts while any browser gets notifications. Without one this costs nothing.
+    /// Follows the node's alerts while any browser is signed in. Without one this costs nothing.
     pub(super) async fn send_notices(&self, subscribe: impl Fn() -> PendingAlerts) {
         loop {
             self.until_has_recipients(true).await;
@@ -179,7 +179,7 @@ impl Browsers {
         }
     }
 
-    /// Waits until some browser gets notifications if `is_wanted` is true, and until none does if it is false.
+    /// Waits until some browser is signed in if `is_wanted` is true, and until none is if it is false.
     async fn until_has_recipients(&self, is_wanted: bool) {
         let mut changes = self.changes.subscribe();
         loop {

@@ -94,10 +94,6 @@ impl PushQueue {
         self.unanswered_since = None;
     }
 
-    pub(super) fn is_taken_by_page(&self) -> bool {
-        self.is_taken_by_page
-    }
-
     /// Returns a receiver that changes with each announcement.
     pub(super) fn announcements(&self) -> watch::Receiver<()> {
         self.announcements.subscribe()

@@ -626,6 +626,19 @@ async fn a_page_in_the_background_takes_its_notifications_without_a_subscription
     assert!(home.take_bodies(&tab).await.is_empty());
 }
 
+/// After each start of the node, a hidden tab needs some time to connect again.
+#[tokio::test(start_paused = true)]
+async fn a_notification_waits_for_a_page_that_has_not_come_yet() {
+    let home = Home::start().await;
+    let (ken, topic) = home.with_ken().await;
+    let (tab, _) = home.sign_in().await;
+    sleep(MINUTE).await;
+    ken.client.post(&topic, "at six").await.expect("posted");
+    sleep(MINUTE).await;
+    let _stream = home.client.attend(&tab).await.expect("a stream");
+    assert_eq!(home.take_bodies(&tab).await, ["at six"]);
+}
+
 #[tokio::test(start_paused = true)]
 async fn a_notification_is_pushed_only_if_the_page_does_not_take_it() {
     let home = Home::start().await;
