@@ -25,7 +25,7 @@ export const conversationJa: typeof conversationEn = {
   whoHasIt: "届いた人",
   hasIt: "届きました",
   personHasIt: (name) => `${name} さんに届きました`,
-  waitsFor: (name) => `${name} さんの接続待ち`,
+  waitsFor: (name) => `${name} さんの受信待ち`,
   getsItFromAny: (names, more) =>
     `${politely(names, more)}には、あとでオンラインのメンバーから届きます。`,
   whyWaiting: {

@@ -142,7 +142,12 @@ export const en = {
   moveDown: "Move down",
   muteTopic: "Mute this topic",
   unmuteTopic: "Unmute this topic",
-  muteFor: { hour: "For 1 hour", eightHours: "For 8 hours", week: "For 1 week", always: "Always" },
+  muteFor: {
+    hour: "Mute for 1 hour",
+    eightHours: "Mute for 8 hours",
+    week: "Mute for 1 week",
+    always: "Mute always",
+  },
   mutedUntil: (at: number, now: number) => `Muted until ${dayAndTime(at, now, "en")}`,
   mutedAlways: "Muted always",
   quiet: "muted",

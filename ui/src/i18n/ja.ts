@@ -138,7 +138,12 @@ export const ja: Text = {
   moveDown: "下へ移動",
   muteTopic: "このトピックの通知を止める",
   unmuteTopic: "このトピックの通知を再開",
-  muteFor: { hour: "1 時間", eightHours: "8 時間", week: "1 週間", always: "再開するまで" },
+  muteFor: {
+    hour: "通知を 1 時間止める",
+    eightHours: "通知を 8 時間止める",
+    week: "通知を 1 週間止める",
+    always: "再開するまで通知を止める",
+  },
   mutedUntil: (at, now) => `${dayAndTime(at, now, "ja")} まで通知なし`,
   mutedAlways: "再開するまで通知なし",
   quiet: "通知なし",

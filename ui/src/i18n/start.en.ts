@@ -30,7 +30,7 @@ export const startEn = {
 
   accept: {
     from: (name: string) => `The invite says that it is from ${name}.`,
-    fromKey: (key: string) => `The invite gives only its sender’s key: ${key}`,
+    fromKey: "The invite gives only its sender’s key:",
     same: (name: string | null) => `${name ?? "The person who invited me"} has the same five words`,
     why: "If the words differ, do not join: the invite may be fake.",
     seen: "Members will see your name and IP address.",

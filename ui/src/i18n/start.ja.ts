@@ -30,7 +30,7 @@ export const startJa: typeof startEn = {
 
   accept: {
     from: (name) => `この招待には、${name} さんからと書かれています。`,
-    fromKey: (key) => `この招待には、差出人の鍵だけが書かれています: ${key}`,
+    fromKey: "この招待には、差出人の鍵だけが書かれています：",
     same: (name) => `${name === null ? "招待した人" : `${name} さん`}の照合ワードと同じです`,
     why: "言葉が違うときは参加しないでください。偽の招待かもしれません。",
     seen: "メンバーには、あなたの名前と IP アドレスが見えます。",

@@ -94,7 +94,7 @@ describe("a topic", () => {
     await choose(/写真/, "Move down");
     expect(names()[0]).toBe("写真フィルム");
     await choose(/global/, "Mute this topic");
-    await user.click(screen.getByRole("menuitem", { name: "Always" }));
+    await user.click(screen.getByRole("menuitem", { name: "Mute always" }));
     expect(row(/global/)).not.toHaveClass("row-unread");
   });
 });

@@ -12,7 +12,7 @@ test("a timed mute ends on the screen by itself", async ({ page, nodes }) => {
   const bell = row.getByRole("img", { name: "muted" });
   await row.click({ button: "right" });
   await choose(page, "Mute this topic");
-  await choose(page, "For 8 hours");
+  await choose(page, "Mute for 8 hours");
   const hoursLeft = async () => {
     const [chosen] = await node.request("topic.preferences", {});
     return (Date.parse(chosen?.muted_until ?? "") - Date.now()) / 3_600_000;

@@ -9,7 +9,7 @@ import { ErrorNotice, Notice } from "../../components/Notice";
 import { onPastedSecret } from "../../components/onPastedSecret";
 import { SecretNotice } from "../../components/SecretNotice";
 import { isTopicLink } from "../../domain/link";
-import { isolated } from "../../domain/names";
+import { isolated, titleOf } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { FoundSecret } from "../../ipc/bindings";
@@ -183,7 +183,11 @@ export function JoinDialog({ opened, onClose }: JoinProps) {
       {secret === null ? null : <SecretNotice secret={secret} />}
       {own !== null || isUnclear ? (
         <Notice kind="warn" isAlert>
-          <p>{(own === null ? p.maybePrivate : p.isPrivate)(isolated(normalized(name)))}</p>
+          <p>
+            {own === null
+              ? p.maybePrivate(isolated(normalized(name)))
+              : p.isPrivate(isolated(titleOf(own)))}
+          </p>
           <div className="notice-actions">
             {own === null ? null : (
               <Button

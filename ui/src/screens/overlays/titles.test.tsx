@@ -19,7 +19,7 @@ it("asks before it joins the public topic that is named like a private topic's t
   changeTopic(mock, FAMILY, { title: "The Satos" });
   act(() => useView.getState().setOverlay({ kind: "join", as: "public" }));
   await user.type(await screen.findByLabelText(en.joinLabel), "the satos{Enter}");
-  await screen.findByText(/is a private topic of yours/);
+  await screen.findByText(/The Satos. is a private topic of yours/);
   await user.click(button(en.private.add.openPrivate));
 
   await act(() => openByName("The Satos"));

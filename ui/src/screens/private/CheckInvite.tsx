@@ -10,7 +10,7 @@ import { Tick } from "../../components/Tick";
 import { useAsking } from "../../components/useAsking";
 import { useRead } from "../../components/useRead";
 import { inviterInMessage } from "../../domain/invite-link";
-import { isolated, nameOf } from "../../domain/names";
+import { isolated, nameOf, shortNpub } from "../../domain/names";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
@@ -58,8 +58,7 @@ function Question({ ticket, claims, old, onClose }: CheckProps & { old: TopicId 
   const { inviter, topic } = claims;
   const title = claims.spelling ?? topic;
   const name = inviter.name ?? inviterInMessage(ticket);
-  const sender = isolated(nameOf({ ...inviter, name }));
-  const by = name === null ? null : sender;
+  const by = name === null ? null : isolated(nameOf({ ...inviter, name }));
   const oldName = isolated(useTopicName(old));
   const owner = isolated(nameOf(inviter));
   const checkedVerb = old === null ? p.join(isolated(title)) : t.moves.joinAndMove;
@@ -103,7 +102,10 @@ function Question({ ticket, claims, old, onClose }: CheckProps & { old: TopicId 
           <h3 className="heading">
             <bdi>{title}</bdi>
           </h3>
-          <p className="dialog-text">{t.start.accept[by === null ? "fromKey" : "from"](sender)}</p>
+          <p className="dialog-text">
+            {by === null ? t.start.accept.fromKey : t.start.accept.from(by)}
+          </p>
+          {by === null ? <p className="key">{shortNpub(inviter.npub)}</p> : null}
         </div>
       </div>
       {old === null ? null : (

@@ -16,7 +16,7 @@ it.each([
   [null, messageOf(privateEn), from("Aya Sato")],
   [null, messageOf(privateJa), from("Aya Sato")],
   ["Ken", messageOf(privateEn), from("Ken")],
-  [null, "kukuri1abc", `The invite gives only its sender’s key: ${isolated(shortNpub(KEN.npub))}`],
+  [null, "kukuri1abc", "The invite gives only its sender’s key:"],
 ])("has the topic's spelling, and names the sender: %#", (name, ticket, sentence) => {
   const { world } = freshMock({ hasPrivate: true });
   const claims = {
@@ -30,4 +30,5 @@ it.each([
   render(<CheckInvite ticket={ticket} claims={claims} onClose={() => undefined} />);
   expect(screen.getByRole("heading", { name: "Sato Family" })).toBeDefined();
   expect(screen.getByText(/^The invite/).textContent).toBe(sentence);
+  expect(screen.queryByText(shortNpub(KEN.npub)) !== null).toBe(sentence.endsWith("key:"));
 });
