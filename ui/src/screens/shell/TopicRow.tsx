@@ -210,7 +210,7 @@ function LastLine({ topic, isOwn }: { topic: TopicView; isOwn: boolean }) {
       )}
       <span className={typist === undefined ? "row-last ellipsis" : "hidden-text"}>
         {author === null ? null : p.lineBy(author)}
-        <bdi className="row-post ellipsis" dir={directionOf(text)} lang={langOf(text, language)}>
+        <bdi className="row-post" dir={directionOf(text)} lang={langOf(text, language)}>
           {topic.posts === 0 && !post && !line ? empty : <PlainText text={text} />}
         </bdi>
       </span>
