@@ -44,6 +44,11 @@ describe("the trail", () => {
     expect(after(true, home, inbox, LIST)).toEqual([LIST]);
   });
 
+  it("gains no step when a wide screen opens its first topic behind a page", () => {
+    const withTopic = { ...home, topic: A };
+    expect(after(false, home, withTopic)).toEqual([withTopic]);
+  });
+
   it("keeps each change of topic on a wide screen", () => {
     expect(after(false, family, talk, family)).toEqual([family, talk, family]);
   });

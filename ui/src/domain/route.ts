@@ -38,8 +38,9 @@ export function extended(trail: readonly Page[], page: Page, isPhone: boolean): 
   const last = trail.at(-1) ?? LIST;
   if (isSamePage(last, page)) return trail;
   if (isPhone && isTabPage(page)) return isSamePage(page, LIST) ? [LIST] : [LIST, page];
-  // Beside its list, a wide screen opens a topic by itself.
-  if (!isPhone && isSamePage(last, LIST)) return [...trail.slice(0, -1), page];
+  // A wide screen opens a topic by itself, beside its list or behind another page.
+  const isFirstTopic = isSamePage(last, LIST) || isSamePage(last, { ...page, topic: null });
+  if (!isPhone && isFirstTopic) return [...trail.slice(0, -1), page];
   // Back leads from a result to the search.
   if (isPhone && last.screen === "search") return [...trail, page];
   const earlier = trail.findLastIndex((one) => isSamePage(one, page));

@@ -81,7 +81,7 @@ export function onEnd(act: () => void): void {
 export function showTopics(topics: readonly TopicView[], own: string): void {
   knowNotes(own);
   useTopics.getState().set(topics);
-  const { topic, openTopic } = useView.getState();
+  const { screen, topic, isInboxOpen, openTopic } = useView.getState();
   const last = lastTopic();
   // Only the user opens a topic that they have marked as unread.
   const unmarked = topics.filter((known) => known.is_marked_unread !== true);
@@ -90,7 +90,10 @@ export function showTopics(topics: readonly TopicView[], own: string): void {
     unmarked.find((known) => known.unread > 0) ??
     unmarked[0];
   // A phone begins with the list.
-  if (topic === null && !isPhone() && first !== undefined) openTopic(first.id);
+  if (topic !== null || isPhone() || first === undefined) return;
+  if (screen === "topic" && !isInboxOpen) openTopic(first.id);
+  // The address has named another page, such as the settings. The topic waits behind it.
+  else useView.setState({ topic: first.id });
 }
 
 /** Begins to read the timeline that the first screen will show. Returns its topic if it did. */
