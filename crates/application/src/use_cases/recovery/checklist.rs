@@ -186,6 +186,15 @@ impl Recovery {
                     None => return Ok(None),
                 }
             }
+            // The user has come into this topic after reporting a theft, so nothing has checked that the thief is out.
+            // He may have an earlier invite, unless she founded the topic. So the line of a wiped device must not say
+            // "shut out" here: it disappears instead.
+            let is_theft_unchecked = review.tick().is_none()
+                && record.reported_thefts().next().is_some()
+                && !topic.own.is_founded_by(|_| true);
+            if is_theft_unchecked && !line.is_open() {
+                return Ok(None);
+            }
         }
         // Without access to the topic, this device can neither remove the lost one nor get a confirmation. The lost
         // device may still have access: the user may have been removed from the topic earlier, and have joined again on
