@@ -133,6 +133,7 @@ async fn desktop_a_second_device_is_the_same_person() -> anyhow::Result<()> {
         .await?
         .click()
         .await?;
+    at_laptop.click("Mute for 1 hour").await?;
     at_phone.find("nav .lucide-bell-off").await?;
 
     // She removes the phone, and gets the checklist.
