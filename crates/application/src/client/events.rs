@@ -16,6 +16,7 @@ use super::{
     Client, Pending, Way,
     remote::RemoteEvents,
     screening::{Circles, Screen, Screened as _},
+    table::with_similar_topics,
 };
 #[cfg(doc)]
 use crate::Code;
@@ -229,7 +230,7 @@ impl Client {
 
     /// The body of `subscribe`. It is not generic, so that only this crate compiles it.
     fn subscribe_to(&self, topic: TopicRef) -> Pending<'_, TopicEvents> {
-        Box::pin(async move {
+        let events: Pending<'_, TopicEvents> = Box::pin(async move {
             match &self.way {
                 Way::Local(local) => local.subscribe(&topic, self.scope).await,
                 Way::Remote(remote) => remote
@@ -237,7 +238,8 @@ impl Client {
                     .await
                     .map(TopicEvents::remote),
             }
-        })
+        });
+        with_similar_topics(self, events)
     }
 
     /// Subscribes to the events of all topics.

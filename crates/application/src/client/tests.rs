@@ -701,6 +701,9 @@ async fn the_error_for_an_unknown_name_offers_own_topics_before_the_public_one()
         let failure = posted.expect_err("no such topic");
         assert_eq!(failure.code, Code::NotJoined);
         assert_eq!(failure.hint, Some(format!("{start} {public}")));
+        // A command that writes subscribes first, to see its receipts.
+        let subscribed = aya.client.subscribe(name(typed)).await;
+        assert_eq!(subscribed.expect_err("no such topic").hint, failure.hint);
     }
 }
 
