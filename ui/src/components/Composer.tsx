@@ -187,11 +187,13 @@ export function Composer(props: ComposerProps) {
   };
   const onPaste = (event: ClipboardEvent<HTMLTextAreaElement>) => {
     const { clipboardData: data, currentTarget: area } = event;
-    const words = data.getData("text");
     const namesFiles = data.types.includes("text/uri-list") || data.types.includes("Files");
     // Office programs add a picture of the text that was copied. The HTML of a copied picture has only tags.
     const html = data.types.includes("text/html") ? data.getData("text/html") : "";
-    const isRichText = words.trim() !== "" && html.replace(/<[^<>]*>/g, "").trim() !== "";
+    const htmlText = html.replace(/<[^<>]*>|&nbsp;/g, " ").trim();
+    // If there is a picture, WebKitGTK shows the page only the HTML, but it still inserts the plain text.
+    const words = data.getData("text") || (namesFiles ? "" : htmlText);
+    const isRichText = words.trim() !== "" && htmlText !== "";
     if (words !== "" && (!namesFiles || isRichText)) {
       pasted.current = words;
       return;

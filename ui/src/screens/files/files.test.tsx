@@ -201,6 +201,17 @@ describe("the composer", () => {
     await called(mock, "paste_picture", isText ? [] : [{ bytes: [1, 2] }]);
   });
 
+  it.each([
+    ["a note", "<p>Buy <b>milk</b></p>", true],
+    ["a picture", '<img src="a.png">&nbsp;', false],
+  ])("pastes %s of which WebKitGTK shows only the HTML", async (_what, html, isText) => {
+    const { mock } = await openAlbum();
+    const getData = (type: string) => (type === "text/html" ? html : "");
+    const clipboardData = { getData, types: ["text/html"], files: [] };
+    expect(fireEvent.paste(composer(), { clipboardData })).toBe(isText);
+    await called(mock, "paste_picture", isText ? [] : [{ bytes: null }]);
+  });
+
   it("passes the bytes of a pasted file, and types a pasted link", async () => {
     const { mock } = await openAlbum();
     const files = [new File([new Uint8Array([1, 2])], "a.png")];
