@@ -40,6 +40,19 @@ for (const [look, scene] of [
   });
 }
 
+test("the time stands below a text from right to left, which WebKit would draw over it", async ({
+  page,
+}) => {
+  await open(page, "family");
+  await send(page, "See you at six, or later\nשלום");
+  const bubble = page.locator(".bubble", { hasText: "שלום" });
+  const edge = (part: string, side: "top" | "bottom") =>
+    bubble.locator(part).evaluate((element, at) => element.getBoundingClientRect()[at], side);
+  await expect
+    .poll(async () => (await edge(".stamp", "top")) - (await edge(".post-text", "bottom")))
+    .toBeGreaterThanOrEqual(0);
+});
+
 test("a mention does not turn the composer, the list or a reply", async ({ page }) => {
   await open(page, "family");
   const field = page.locator(".timeline textarea");

@@ -7,6 +7,8 @@ const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{1e800}-\u{1eff
 /** Where the names are not known, a mention is a word that begins with `@`. */
 const MENTION = /\B([@＠]\S+)/u;
 
+export const hasRightToLeft = (text: string): boolean => RIGHT_TO_LEFT.test(text);
+
 /** Cuts a text so that its mentions are at the odd indices. It stays whole if their direction cannot matter. */
 export const splitAtMentions = (text: string): string[] =>
   RIGHT_TO_LEFT.test(text) ? text.split(MENTION) : [text];

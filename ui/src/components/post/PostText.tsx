@@ -2,6 +2,7 @@
 // loaded, followed or run. Long ones are folded.
 import { memo, useMemo, useState } from "react";
 import { blocksOf, type Block } from "../../domain/blocks";
+import { hasRightToLeft } from "../../domain/direction";
 import { cleanText } from "../../domain/names";
 import { langOf } from "../../domain/language";
 import { isTopicLink, webAddress } from "../../domain/link";
@@ -30,7 +31,7 @@ export const PostText = memo(function PostText({ text, names, own }: PostTextPro
   const blocks = useMemo(() => blocksOf(shown), [shown]);
   const size = isFolded ? " post-folded" : isOnlyEmoji(clean) ? " post-emoji emoji-sign" : "";
   const look = {
-    className: `post-text selectable${size}`,
+    className: `post-text selectable${size}${hasRightToLeft(clean) ? " post-rtl" : ""}`,
     dir: "auto",
     lang: langOf(clean, language),
   };
