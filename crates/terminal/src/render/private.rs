@@ -65,7 +65,7 @@ pub fn ticket_intro(ticket: &TicketView, now: UnixMs) -> String {
         None => say!("It has no end.", "期限はありません。"),
     };
     let words = say!(
-        "They see these words if nobody has replaced it: {words}",
+        "Whoever gets this invite should see the same safety words: {words}",
         "すり替えられていなければ、相手にも同じ言葉が見えます: {words}",
         words = super::safety_words(&ticket.words)
     );
