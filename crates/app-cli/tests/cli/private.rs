@@ -65,7 +65,7 @@ fn three_people_share_a_private_topic_until_one_is_removed() {
 
     // Standard output has the ticket alone.
     let invited = mika.says(&["topic", "invite", "family"]);
-    invited.check(0, &["They see these words"]);
+    invited.check(0, &["should see the same safety words"]);
     let ticket = invited.out.trim();
     assert!(ticket.starts_with("kukuri1") && !ticket.contains(char::is_whitespace));
     let ken = named("ken");
