@@ -9,6 +9,7 @@ const WORDS = {
     aya: "Aya",
     ken: "Ken",
     topic: "family",
+    invites: "Aya invites you to “family” on kukuri.",
     question: "Hello Ken! Can you read this?",
     answer: "Yes! I will send the photos from the river tonight.",
   },
@@ -16,6 +17,7 @@ const WORDS = {
     aya: "彩",
     ken: "健",
     topic: "家族",
+    invites: "彩 さんから、kukuri の「家族」への招待が届きました。",
     question: "健、読めてる？",
     answer: "読めてるよ！今夜、川で撮った写真を送るね。",
   },
@@ -49,10 +51,11 @@ const invite: Step = async (page, words) => {
   await page.locator(".qr path").waitFor();
 };
 
-const accept: Step = async (page, { ken }) => {
+const accept: Step = async (page, { ken, invites }) => {
   await begin(page, ken, "invite");
   await page.locator(".first-end .button").click();
-  await page.locator("#join-invite").fill(await page.evaluate<string>("ticket"));
+  const ticket = await page.evaluate<string>("ticket");
+  await page.locator("#join-invite").fill(`${invites}\n\n${ticket}`);
   await pressMain(page);
   await page.locator(".claims-tick input").check();
 };
