@@ -10,7 +10,7 @@ import {
   useState,
   type Ref,
 } from "react";
-import { measureElement, useVirtualizer } from "@tanstack/react-virtual";
+import { useVirtualizer } from "@tanstack/react-virtual";
 import { Beyond } from "../../components/Beyond";
 import { isChosenByKeys, moveFocus, shortcutKey } from "../../components/focus";
 import type { Look } from "../../components/post/Post";
@@ -169,25 +169,21 @@ export function Feed(props: FeedProps) {
     };
   }, []);
   const rangeExtractor = usePlayedRow(scroller, indexOf);
-  // The virtualizer keeps no measurement that equals the estimate. When the estimate of such a row
-  // changes while its height does not, as after a deletion, the next row would overlap it.
-  const [heights] = useState(() => new Map<string | number, number>());
+  // A post keeps its first estimate. The virtualizer stores no measurement that equals the estimate,
+  // so a changed estimate, as after a deletion, would move the next row over this one.
+  const [estimates] = useState(() => new Map<string, number>());
   const virtualizer = useVirtualizer({
     rangeExtractor,
     count: posts.length,
     getScrollElement: () => scroller.current,
-    measureElement: (row, entry, instance) => {
-      const height = measureElement(row, entry, instance);
-      heights.set(getItemKey(instance.indexFromElement(row)), height);
-      return height;
-    },
     estimateSize: (index) => {
       const post = posts[index];
       if (post === undefined) return 60;
-      return (
-        heights.get(post.event.id) ??
-        estimatedHeight(post, continues(post, posts[index - 1]), isBubble)
-      );
+      const estimate =
+        estimates.get(post.event.id) ??
+        estimatedHeight(post, continues(post, posts[index - 1]), isBubble);
+      estimates.set(post.event.id, estimate);
+      return estimate;
     },
     getItemKey,
     overscan: isDrawn ? OVERSCAN : 0,
