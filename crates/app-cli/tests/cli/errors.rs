@@ -130,6 +130,8 @@ fn slow_no_keyring_is_6_and_names_the_settings() {
         6,
         &[
             "no keyring is available here",
+            "a new profile does not need one",
+            "the first start in a terminal offers",
             "KUKURI_KEYRING__STORE=file",
             "KUKURI_KEYRING__PASSPHRASE_FILE=",
             "keyring.store",

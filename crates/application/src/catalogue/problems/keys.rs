@@ -78,8 +78,8 @@ problems! {
             "ここではキーリングが使えません",
             remedy = KeyRemedy::KeepKeysInFile,
             note = (
-                "the keys of a new profile are kept in the system's keyring, unless you say otherwise",
-                "新しいプロファイルの鍵は、指定がなければシステムのキーリングに保管します"
+                "a new profile does not need one, because an encrypted file can hold its keys",
+                "新しいプロファイルの鍵は暗号化したファイルにも保管できるので、キーリングは必須ではありません"
             );
         KeyringLocked => VaultLocked,
             "the keyring is locked",
@@ -203,8 +203,8 @@ remedies! {
             "open the keyring's own program, look at the item of the service 'kukuri', and put back the right one or remove it",
             "キーリングのプログラムでサービス 'kukuri' の項目を開き、正しいものに戻すか削除してください";
         KeepKeysInFile =>
-            "to keep them in a file encrypted with a passphrase, {FILE_SETTINGS}",
-            "パスフレーズで暗号化したファイルに保管するには、{FILE_SETTINGS_JA}";
+            "accept the encrypted key file that the first start in a terminal offers, or {FILE_SETTINGS}",
+            "ターミナルで初めて起動するときに、鍵をファイルに保管するかを尋ねるので、同意してください。または、{FILE_SETTINGS_JA}";
         RepairOrAvoidKeyring { repair: Box<Remedy> } =>
             "{repair}; or to do without the keyring, {FILE_SETTINGS}",
             "{repair}。キーリングを使わないなら、{FILE_SETTINGS_JA}";
