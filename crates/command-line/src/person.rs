@@ -103,11 +103,12 @@ fn prompt(ask: Ask, vault: &str, reason: Reason) -> String {
         ),
         Ask::Choose { attempt: 1 } => {
             let what = match reason {
+                // The keys may be new, or come from a backup or an import.
                 Reason::NewProfile => say!(
-                    "This profile has no keys yet. kukuri makes them now and keeps them in {vault}, sealed with a\n\
-                     passphrase that you choose. Without it nobody can open them, not even you.",
-                    "このプロファイルにはまだ鍵がありません。これから作り、あなたが決めるパスフレーズで暗号化して\n\
-                     {vault} に保管します。パスフレーズがなければ、あなたを含め誰も開けません。",
+                    "kukuri will keep the keys of this profile in {vault}, encrypted with a passphrase that you\n\
+                     choose. Without it nobody can open them, not even you.",
+                    "このプロファイルの鍵を、あなたが決めるパスフレーズで暗号化して {vault} に保管します。\n\
+                     パスフレーズがなければ、あなたを含め誰も開けません。",
                     vault = vault
                 ),
                 Reason::Move => say!(

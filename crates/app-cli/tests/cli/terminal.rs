@@ -161,7 +161,7 @@ fn slow_the_first_start_without_a_keyring_asks_for_a_file_and_its_passphrase_and
     terminal.wait_for("No keyring is available here");
     terminal.wait_for("Keep the keys in that file? [y/N] ");
     terminal.press("y\r");
-    terminal.wait_for("This profile has no keys yet");
+    terminal.wait_for("kukuri will keep the keys of this profile in");
     terminal.wait_for("new passphrase for the key file: ");
     terminal.press("correct horse\r");
     terminal.wait_for("repeat the passphrase for the key file: ");
@@ -213,7 +213,7 @@ fn slow_a_yes_to_the_file_is_asked_for_once() {
     assert_eq!(terminal.end(), Some(130));
     assert!(!home.path().join("vault").exists());
     let mut terminal = Terminal::start(&mut home.bare(&["join", "lobby"]));
-    terminal.wait_for("This profile has no keys yet");
+    terminal.wait_for("kukuri will keep the keys of this profile in");
     assert!(!terminal.seen.contains("[y/N]"), "{:?}", terminal.seen);
     terminal.press("\x03");
     assert_eq!(terminal.end(), Some(130));
