@@ -92,6 +92,8 @@ pub struct Chat {
     oldest: Option<EventOrder>,
     /// The newest post that was shown.
     newest: Option<EventOrder>,
+    /// When the posts that a terminal has shown since the last time are marked as read.
+    mark_read_at: Option<Instant>,
     arrivals: Arrivals,
     /// Posts about which something else is to be shown now, and when.
     changed: BTreeSet<EventId>,
@@ -166,6 +168,7 @@ impl Chat {
             last_at: None,
             oldest: None,
             newest: None,
+            mark_read_at: None,
             arrivals: Arrivals::default(),
             changed: BTreeSet::new(),
             changed_at: None,
@@ -549,6 +552,10 @@ impl Chat {
         if self.changed_at.is_some_and(|at| at <= now) {
             self.show_changes().await?;
         }
+        if self.mark_read_at.take_if(|at| *at <= now).is_some() {
+            // A full disk must not end the chat. Its end marks the posts again, and reports a failure.
+            let _ = self.mark_read().await;
+        }
         if self.community.count_at.is_some_and(|at| at <= now) {
             self.show_community().await;
         }
@@ -566,6 +573,7 @@ impl Chat {
             self.arrivals.due(),
             self.members.due(),
             self.changed_at,
+            self.mark_read_at,
             self.community.count_at,
             self.own.next_settled(),
             self.alone_at,

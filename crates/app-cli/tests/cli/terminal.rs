@@ -16,7 +16,10 @@ use rustix::{
     termios::{LocalModes, Winsize, tcgetattr, tcsetwinsize},
 };
 
-use crate::program::{Home, run};
+use crate::{
+    family::{member, ok, owner, up_near},
+    program::{Home, json_of, run, until},
+};
 
 /// With this a program asks where the cursor is.
 const WHERE: &[u8] = b"\x1b[6n";
@@ -254,6 +257,23 @@ fn commands_are_answered_and_a_post_says_how_far_it_came() {
     terminal.press("\x03");
     terminal.wait_for("you stay a member of #lobby; to leave it: kukuri topic leave lobby");
     assert_eq!(terminal.end(), Some(130));
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_message_is_read_while_the_chat_shows_it() {
+    let (mika, _node) = owner();
+    let ken = member(&mika, "ken");
+    let _kens = up_near(&ken, &mika);
+    let mut terminal = Terminal::start(&mut mika.kukuri(&["join", "family"]));
+    terminal.wait_for("looking for members");
+    ok(&ken, &["post", "family", "at the river"]);
+    terminal.wait_for("at the river");
+    until("the message is read", || {
+        json_of(&mika, &["topic", "show", "family"])["unread"] == 0
+    });
+    terminal.press("/quit\r");
+    assert_eq!(terminal.end(), Some(0));
 }
 
 /// The digits that stand before a text on the screen.

@@ -21,6 +21,9 @@ const HISTORY_SHOWN: u32 = 200;
 /// How long changes of posts are gathered: one that is fetched brings several.
 const CHANGES: Duration = Duration::from_millis(250);
 
+/// The delay before shown posts are marked as read, so that many of them cost one write.
+const MARK_READ_AFTER: Duration = Duration::from_millis(500);
+
 /// Changes of posts that are told one by one; of more only how many.
 const CHANGES_TOLD_MAX: usize = 10;
 
@@ -211,6 +214,10 @@ impl Chat {
             return false;
         }
         self.timer.add_post(post);
+        if self.output.is_terminal() {
+            self.mark_read_at
+                .get_or_insert_with(|| Instant::now() + MARK_READ_AFTER);
+        }
         let event = &post.event;
         self.begin_day(event.order().at());
         self.newest = self.newest.max(Some(event.order()));
