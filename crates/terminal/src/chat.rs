@@ -455,7 +455,7 @@ impl Chat {
             // Entries are no part of the talk.
             TopicEvent::Entry { .. } => {}
             TopicEvent::Profile { author } => {
-                self.render.seen.name(&author);
+                self.learn_name(&author);
                 for news in self.members.rename(&author) {
                     self.notify(news);
                 }
@@ -484,7 +484,7 @@ impl Chat {
                 self.tell_members();
             }
             TopicEvent::PeerAuthor { peer, author } => {
-                self.render.seen.name(&author);
+                self.learn_name(&author);
                 if let Some(news) = self.members.prove(peer, author) {
                     self.notify(news);
                 }
@@ -516,8 +516,9 @@ impl Chat {
             }
             TopicEvent::Storage { stalled } => self.remark(&render::storage(stalled)),
             TopicEvent::Member { author, change } => {
-                let news = self.render.member_changed(&author, change);
-                self.remark(&news);
+                for news in self.members.add_change(&author, change, Instant::now()) {
+                    self.notify(news);
+                }
             }
             TopicEvent::UnknownTo { author } => self.remark(&render::unknown_to(&author)),
             TopicEvent::Invited { author } => self.remark(&render::invited(&author)),
@@ -607,9 +608,17 @@ impl Chat {
         Ok(())
     }
 
+    /// Records what a person is called, and tells what has waited for their name.
+    fn learn_name(&mut self, author: &AuthorView) {
+        self.render.seen.name(author);
+        for news in self.members.release_changes(author) {
+            self.notify(news);
+        }
+    }
+
     fn meet(&mut self, view: &PeerView) {
         if let Some(author) = &view.author {
-            self.render.seen.name(author);
+            self.learn_name(author);
         }
         let arrival = MemberArrival {
             found_by: view.found_by,
@@ -639,6 +648,7 @@ impl Chat {
                 render::peer_joined(&who, arrival.found_by, arrival.after_ms, arrival.path)
             }
             News::Known(author) => render::peer_known(&self.render.person(Some(&author))),
+            News::Changed(author, change) => self.render.member_changed(&author, change),
         });
     }
 

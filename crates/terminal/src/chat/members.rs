@@ -5,7 +5,7 @@
 
 use std::time::Duration;
 
-use kukuri_application::views::AuthorView;
+use kukuri_application::views::{AuthorView, MemberChange};
 use kukuri_domain::{
     PeerId,
     peer::{FoundBy, PathKind},
@@ -31,10 +31,19 @@ struct Member {
     untold: Option<(Arrival, Instant)>,
 }
 
-/// The members that are connected.
+/// A change of membership that waits for the person's name, which arrives just after they have joined.
+#[derive(Debug)]
+struct HeldChange {
+    author: AuthorView,
+    change: MemberChange,
+    until: Instant,
+}
+
+/// The members that are connected, and the changes of membership that are still to be told.
 #[derive(Debug, Default)]
 pub(super) struct Members {
     here: Vec<Member>,
+    held: Vec<HeldChange>,
 }
 
 /// What is to be said.
@@ -44,6 +53,8 @@ pub(super) enum News {
     Came(Option<AuthorView>, Arrival),
     /// A member that was told without a name has one.
     Known(AuthorView),
+    /// Somebody has joined, has gone or has become an admin.
+    Changed(AuthorView, MemberChange),
 }
 
 impl Members {
@@ -69,6 +80,31 @@ impl Members {
             untold: Some((arrival, by)),
         });
         true
+    }
+
+    /// Records a change of membership, and returns what can be told at once.
+    pub(super) fn add_change(
+        &mut self,
+        author: &AuthorView,
+        change: MemberChange,
+        now: Instant,
+    ) -> Vec<News> {
+        self.held.push(HeldChange {
+            author: author.clone(),
+            change,
+            until: now + PROOF,
+        });
+        self.release_changes(author)
+    }
+
+    /// Takes the changes that have waited for this person's name, if the person has one now.
+    pub(super) fn release_changes(&mut self, author: &AuthorView) -> Vec<News> {
+        let released = self.held.extract_if(.., |held| {
+            author.name.is_some() && held.author.pubkey == author.pubkey
+        });
+        released
+            .map(|held| News::Changed(author.clone(), held.change))
+            .collect()
     }
 
     /// A member has proved whose it is.
@@ -109,14 +145,19 @@ impl Members {
 
     /// When something is to be said.
     pub(super) fn due(&self) -> Option<Instant> {
+        self.deadlines().min()
+    }
+
+    fn deadlines(&self) -> impl Iterator<Item = Instant> {
         let untold = self.here.iter().filter_map(|member| member.untold.as_ref());
-        untold.map(|(_, by)| *by).min()
+        let held = self.held.iter().map(|held| held.until);
+        untold.map(|(_, by)| *by).chain(held)
     }
 
     /// What is still to be said at the end.
     pub(super) fn take_all(&mut self) -> Vec<News> {
-        let latest = self.here.iter().filter_map(|member| member.untold.as_ref());
-        match latest.map(|(_, by)| *by).max() {
+        let latest = self.deadlines().max();
+        match latest {
             Some(latest) => self.take_due(latest),
             None => Vec::new(),
         }
@@ -124,11 +165,13 @@ impl Members {
 
     /// What is to be said now.
     pub(super) fn take_due(&mut self, now: Instant) -> Vec<News> {
+        let changes = self.held.extract_if(.., |held| held.until <= now);
+        let changes = changes.map(|held| News::Changed(held.author, held.change));
         let due = self.here.iter_mut().filter_map(|member| {
             let (arrival, _) = member.untold.take_if(|(_, by)| *by <= now)?;
             Some(News::Came(member.author.clone(), arrival))
         });
-        due.collect()
+        changes.chain(due).collect()
     }
 
     /// A member is gone: who it was, and what was not told about it yet.
@@ -197,6 +240,32 @@ mod tests {
         assert_eq!(members.rename(&ken()), [news]);
         assert_eq!(members.rename(&ken()), []);
         assert_eq!(members.author_of(PEER), Some(&ken()));
+    }
+
+    #[test]
+    fn a_new_member_is_announced_when_their_name_comes() {
+        let now = Instant::now();
+        let mut members = Members::default();
+        let nameless = AuthorView::from(ken().pubkey);
+        assert_eq!(members.add_change(&nameless, MemberChange::Came, now), []);
+        assert_eq!(members.release_changes(&nameless), []);
+        let came = News::Changed(ken(), MemberChange::Came);
+        assert_eq!(members.release_changes(&ken()), [came]);
+        assert_eq!(members.due(), None);
+        let went = News::Changed(ken(), MemberChange::Went);
+        assert_eq!(members.add_change(&ken(), MemberChange::Went, now), [went]);
+    }
+
+    #[test]
+    fn a_new_member_without_a_name_is_announced_all_the_same() {
+        let now = Instant::now();
+        let mut members = Members::default();
+        let nameless = AuthorView::from(ken().pubkey);
+        members.add_change(&nameless, MemberChange::Came, now);
+        assert_eq!(members.take_due(now), []);
+        assert_eq!(members.due(), Some(now + PROOF));
+        let came = News::Changed(nameless, MemberChange::Came);
+        assert_eq!(members.take_all(), [came]);
     }
 
     #[test]

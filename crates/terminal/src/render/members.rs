@@ -144,9 +144,10 @@ pub fn peer_joined(
             peer = peer,
             took = took
         ),
+        // The known peers include a member who has only just joined, so the line does not say "known".
         FoundBy::Known => say!(
-            "found {peer} in {took}, known from before",
-            "{took}で {peer} を発見（以前の相手）",
+            "found {peer} in {took}",
+            "{took}で {peer} を発見",
             peer = peer,
             took = took
         ),
@@ -350,7 +351,7 @@ fn long_source(source: SourceKind) -> String {
 fn found_by_text(found_by: FoundBy) -> String {
     match found_by {
         FoundBy::Ticket => say!("by invite", "招待"),
-        FoundBy::Known => say!("known from before", "以前の相手"),
+        FoundBy::Known => short_source(SourceKind::Known),
         FoundBy::Mdns => say!("by LAN", "LAN"),
         FoundBy::Dht => say!("by DHT", "DHT"),
         FoundBy::Manual => say!("configured", "設定した相手"),

@@ -27,7 +27,7 @@ fn arrivals_say_how_and_how_fast() {
     check(
         FoundBy::Known,
         Some((PathKind::None, Some(3))),
-        "found 3f3f3f3f in 0.9 s, known from before",
+        "found 3f3f3f3f in 0.9 s",
     );
     assert_eq!(peer_left(peer, 1), "3f3f3f3f is no longer connected");
     assert_eq!(
