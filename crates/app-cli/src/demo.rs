@@ -199,7 +199,7 @@ async fn talk(nodes: &[Running], topic: &TopicName) -> Result<Report, Failure> {
     }
     let mut swarm = Swarm::join(members, topic).await?;
     let meetings = swarm.meet().await?;
-    for meeting in &meetings {
+    for meeting in measure::one_for_each_pair(&meetings) {
         line(&format!("  {meeting}"));
     }
     let posts = POSTS_EACH * NAMES.len();

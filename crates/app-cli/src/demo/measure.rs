@@ -89,6 +89,26 @@ impl fmt::Display for Meeting {
     }
 }
 
+/// Both nodes report their meeting. This keeps one report for each pair: the one that says best how they met.
+pub fn one_for_each_pair(meetings: &[Meeting]) -> Vec<&Meeting> {
+    let mut kept: Vec<&Meeting> = Vec::new();
+    for meeting in meetings {
+        let reverse = kept
+            .iter()
+            .position(|other| other.who == meeting.whom && other.whom == meeting.who);
+        match reverse {
+            None => kept.push(meeting),
+            Some(at)
+                if kept[at].found_by == FoundBy::Inbound || meeting.found_by == FoundBy::Dht =>
+            {
+                kept[at] = meeting;
+            }
+            Some(_) => {}
+        }
+    }
+    kept
+}
+
 /// One post at one receiver.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Delivery {

@@ -13,6 +13,13 @@ pub fn check(home: &Home) -> String {
     let said = run(&mut home.bare(&["demo"]), "");
     said.check(0, &[]);
     assert!(said.out.contains("by DHT in"), "{said:#?}");
+    let meetings = said.out.lines().filter(|line| {
+        line.starts_with("  ") && (line.contains(" found ") || line.contains(" told "))
+    });
+    assert!(
+        matches!(meetings.count(), 2 | 3),
+        "one line for each pair: {said:#?}"
+    );
     assert!(
         said.out.contains("150 messages, 300 deliveries"),
         "{said:#?}"
