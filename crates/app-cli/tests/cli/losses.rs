@@ -423,7 +423,7 @@ fn slow_the_checklist_names_a_thiefs_profile_and_waits_for_every_device() {
     until("the profile is gone", || !list().contains("oma ("));
     give_all_clear(&hana);
     until("the line waits for Baba", || {
-        list().contains("[~] #family: shut out for mika; baba has not heard")
+        list().contains("[~] #family: the removed device is blocked by mika, but baba has not heard of the removal yet")
     });
     let ended = ok(&hana, &["device", "list", "--end-line", "family"]).out;
     assert!(ended.contains("#family: ended by you"), "{ended}");

@@ -583,14 +583,14 @@ fn shut_out(line: &ChecklistLine) -> String {
             heard = heard
         ),
         (_, 1) => say!(
-            "shut out for {heard}; {unheard} has not heard",
-            "{heard} の側では締め出し済み。{unheard} にはまだ伝わっていません",
+            "the removed device is blocked by {heard}, but {unheard} has not heard of the removal yet",
+            "{heard} は、外したデバイスをすでに拒否しています。{unheard} にはまだ伝わっていません",
             heard = heard,
             unheard = unheard
         ),
         _ => say!(
-            "shut out for {heard}; {unheard} have not heard",
-            "{heard} の側では締め出し済み。{unheard} にはまだ伝わっていません",
+            "the removed device is blocked by {heard}, but {unheard} have not heard of the removal yet",
+            "{heard} は、外したデバイスをすでに拒否しています。{unheard} にはまだ伝わっていません",
             heard = heard,
             unheard = unheard
         ),
@@ -681,7 +681,7 @@ mod tests {
         );
         assert_eq!(
             shown(&["ken"], &["baba"]),
-            "[~] #family: shut out for ken; baba has not heard"
+            "[~] #family: the removed device is blocked by ken, but baba has not heard of the removal yet"
         );
     }
 

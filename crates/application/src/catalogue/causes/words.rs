@@ -258,8 +258,8 @@ impl Cause {
                 "外したデバイスが、まだ非公開トピックを読めるか、戻ってこられる可能性があります"
             ),
             Cause::UnknownToMember => words!(
-                "a member lost a device, and their other one does not know you",
-                "メンバーがデバイスをなくし、その人の別のデバイスはあなたを知りません"
+                "a member lost a device, and their remaining device does not know yet that you are a member",
+                "あるメンバーがデバイスをなくしました。その人の残りのデバイスは、あなたがメンバーであることをまだ知りません"
             ),
             Cause::NobodyWithSecret => words!(
                 "no other machine with this name and this secret has been found yet",
