@@ -41,8 +41,8 @@ impl Cause {
                 "キーリングが応答しません。中の鍵がないとノードは起動しません"
             ),
             Cause::NoKeyring => words!(
-                "no keyring is available here; this matters only if your keys are already in one",
-                "ここではキーリングが使えません。困るのは、鍵をすでにキーリングに保管している場合だけです"
+                "no keyring is available here; you need one only if your keys are already in a keyring",
+                "ここではキーリングが使えません。キーリングが必要なのは、鍵をすでにキーリングに保管している場合だけです"
             ),
             Cause::Keys => words!(
                 "the keys cannot be read, and without them no node starts",
