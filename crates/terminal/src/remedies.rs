@@ -369,6 +369,7 @@ fn talk(remedy: &TalkRemedy) -> Spelling {
     use TalkRemedy::*;
     match remedy {
         BeginTalk => run("talk PERSON"),
+        WriteNote => run("note TEXT"),
         SendTicket => run("topic create NAME"),
         CopyInvite { topic } => Run(format!("topic invite {}", argument(topic))),
         SendTicketOrAgree => Append(" with --through-public", ": --through-public"),

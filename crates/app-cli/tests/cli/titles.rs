@@ -52,3 +52,20 @@ fn slow_joining_by_a_title_warns_that_the_topic_is_public() {
         assert!(!said.err.contains(warning), "{said:#?}");
     }
 }
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_notes_and_direct_messages_that_do_not_exist_yet_get_the_right_refusal() {
+    let mika = named("mika");
+    let refusal = "direct messages and notes cannot have a title or a description";
+    for (line, expected) in [
+        ("topic title @me x", refusal),
+        ("topic title @me", refusal),
+        ("topic description @ken x", refusal),
+        ("topic mute @me", "write your first note: kukuri"),
+        ("topic mute @ken", "talk PERSON"),
+    ] {
+        let said = run(&mut mika.kukuri(&Vec::from_iter(line.split(' '))), "");
+        assert!(said.err.contains(expected), "{said:#?}");
+    }
+}

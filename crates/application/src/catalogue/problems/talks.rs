@@ -66,6 +66,7 @@ remedies! {
     /// A remedy that concerns direct messages or devices.
     TalkRemedy {
         BeginTalk => "begin a direct message", "ダイレクトメッセージを始めてください";
+        WriteNote => "write your first note", "最初のメモを書いてください";
         SendTicket =>
             "make a private topic and send them an invite",
             "非公開トピックを作り、招待を送ってください";

@@ -152,6 +152,9 @@ impl Stored {
         // Nothing matches. If the name belongs to a private topic or a direct message, or did so in a database that was
         // lost, give a remedy that fits that case.
         let failure = Failure::not_joined(topic);
+        if *topic == TopicRef::Name(topic_names::notes_name(self.profile.author)) {
+            return Err(failure.remedy(TalkRemedy::WriteNote));
+        }
         Err(
             match topic_names::reserved(self.book.as_ref(), topic).await? {
                 Some(Reserved::Private) => failure.remedy(self.suggest_way_back(topic).await?),

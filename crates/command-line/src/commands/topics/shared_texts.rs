@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
-use kukuri_application::views::TopicView;
+use kukuri_application::{
+    catalogue::problems::TopicProblem, engine::topic_names::is_talk_name, views::TopicView,
+};
 use kukuri_domain::{EntryKey, TopicRef, shared_text::SharedText};
 use kukuri_node::Failure;
 use kukuri_terminal::render::shared_texts::setting;
@@ -23,6 +25,10 @@ pub(super) async fn run(
     options: &SharedTextArgs,
 ) -> Result<(), Failure> {
     let topic: TopicRef = options.topic.parse()?;
+    // If there is no such topic yet, the usual error would advise beginning it, which would not help.
+    if matches!(&topic, TopicRef::Name(name) if is_talk_name(name)) {
+        return Err(TopicProblem::TitleOfDirectMessage.into());
+    }
     match options.text.as_deref().or(options.undo.then_some("")) {
         Some(text) => set(args, &topic, which, text, Duration::from_secs(options.wait)).await,
         None => show(args, &topic, which).await,
