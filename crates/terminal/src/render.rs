@@ -23,7 +23,7 @@ mod lost;
 pub mod mailbox;
 mod members;
 mod moves;
-pub mod muting;
+mod muting;
 pub mod names;
 mod new_keys;
 mod people;

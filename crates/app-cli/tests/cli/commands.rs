@@ -231,7 +231,12 @@ fn slow_a_topic_is_muted_for_a_while_and_marked_as_unread() {
         );
         let listed = scene.json(&["topic", "mute"])["topics"][0].take();
         assert_eq!(listed["topic_id"], id);
-        assert!(listed["muted_until"].is_string(), "{listed}");
+        let end = listed["muted_until"].as_str().expect("a time");
+        let minute = end[..16].replace('T', " ");
+        prints(
+            &["topic", "mute"],
+            &format!("until {minute} by this computer's clock"),
+        );
         let always = scene.json(&["topic", "mute", "lobby"]);
         assert_eq!(always["is_muted"], true);
         assert_eq!(always["muted_until"], Value::Null);

@@ -2,10 +2,7 @@
 
 use kukuri_application::views::TopicPreferences;
 use kukuri_node::Failure;
-use kukuri_terminal::{
-    language::say,
-    render::{muting, name_with_kind},
-};
+use kukuri_terminal::{language::say, render::name_with_kind};
 use kukuri_wiring::Need;
 use serde_json::json;
 
@@ -29,12 +26,13 @@ pub(super) async fn mute(args: &ProfileArgs, options: &TopicMuteArgs) -> Result<
         let view = client.topic(topic).await?;
         let mut all = client.topic_preferences().await?.into_iter();
         let chosen = all.find(|chosen| chosen.topic_id == view.id);
+        let render = console.render(client.author());
         console.answer(&chosen, |chosen| match chosen {
             Some(TopicPreferences {
                 is_muted: true,
                 muted_until,
                 ..
-            }) => muting::muted(&view, *muted_until, client.now()),
+            }) => render.muted(&view, *muted_until, client.now()),
             _ => say!(
                 "{topic} is not muted",
                 "{topic} はミュートされていません",
@@ -49,12 +47,13 @@ async fn list_muted(args: &ProfileArgs) -> Result<(), Failure> {
     with_client(args, Need::Read, async |access, console| {
         let client = access.client();
         let all = client.topic_preferences().await?;
+        let render = console.render(client.author());
         let mut muted = Vec::new();
         let mut lines = Vec::new();
         for view in client.topics().await? {
             if let Some(chosen) = all.iter().find(|it| it.topic_id == view.id && it.is_muted) {
                 muted.push(chosen);
-                lines.push(muting::muted(&view, chosen.muted_until, client.now()));
+                lines.push(render.muted(&view, chosen.muted_until, client.now()));
             }
         }
         if lines.is_empty() {
