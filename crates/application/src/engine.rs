@@ -49,7 +49,7 @@ mod replacing;
 pub(crate) mod requests;
 mod resending;
 pub(crate) mod reserve;
-pub(crate) mod reserved_keys;
+pub mod reserved_keys;
 mod roster;
 mod second_clock;
 mod sources;

@@ -69,3 +69,26 @@ fn slow_notes_and_direct_messages_that_do_not_exist_yet_get_the_right_refusal() 
         assert!(said.err.contains(expected), "{said:#?}");
     }
 }
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_write_to_a_reserved_key_is_made_with_a_warning() {
+    let mika = named("mika");
+    create(&mika, "family");
+    for (line, input, is_reserved) in [
+        ("kv put family .kukuri/title x", "", true),
+        ("kv delete family .kukuri/timer", "", true),
+        (
+            "kv import family",
+            r#"{"key":".kukuri/description","value":"x"}"#,
+            true,
+        ),
+        ("kv put family .kukuri/other x", "", false),
+    ] {
+        let args = Vec::from_iter(line.split(' ').chain(["--wait", "0"]));
+        let said = run(&mut mika.kukuri(&args), input);
+        said.check(0, &[]);
+        let has_warning = said.err.contains("remove that setting for all members");
+        assert_eq!(has_warning, is_reserved, "{said:#?}");
+    }
+}

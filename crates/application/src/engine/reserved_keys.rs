@@ -11,7 +11,7 @@ use kukuri_domain::{
     timer::TIMER_KEY,
 };
 
-use super::topic_names::SPELLING_KEY;
+use super::{pins::pinned_by, topic_names::SPELLING_KEY};
 
 /// The key by which a topic that was recreated after a theft names the old one. Its value is the old topic's id.
 pub(crate) const OFFER_KEY: &str = ".kukuri/replaces";
@@ -19,6 +19,12 @@ pub(crate) const OFFER_KEY: &str = ".kukuri/replaces";
 /// The key that tells the members of the old topic that it was replaced. Any write to it counts, even a deletion, so
 /// that the thief, who can still write in the old topic, cannot take the warning back.
 pub(crate) const NOTICE_KEY: &str = ".kukuri/replaced";
+
+/// Whether kukuri keeps a fact about the topic or a pin under this key. Lists of entries leave it out, but a caller who
+/// names it can write it.
+pub fn is_reserved(key: &EntryKey) -> bool {
+    describes_topic(key) || pinned_by(key).is_some()
+}
 
 /// Whether a write to this key changes the view of its topic.
 pub(crate) fn describes_topic(key: &EntryKey) -> bool {

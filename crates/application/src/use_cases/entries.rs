@@ -11,9 +11,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     Failure,
     catalogue::problems::{FrontEndProblem, PostProblem},
-    engine::{
-        Condition, EntryWrite, Posted, TopicHandle, pins::pinned_by, reserved_keys::describes_topic,
-    },
+    engine::{Condition, EntryWrite, Posted, TopicHandle, reserved_keys::is_reserved},
     ports::{EntryPage, StoredEntry},
     use_cases::{
         context::{Local, Running},
@@ -279,7 +277,6 @@ impl Local {
         let mut after = query.after.clone();
         let now = stored.now();
         // Read until the page is full, leaving out the entries in which kukuri keeps its own data.
-        let is_own = |key: &EntryKey| describes_topic(key) || pinned_by(key).is_some();
         while writes.len() < limit as usize {
             let page = EntryPage {
                 prefix: query.prefix.clone(),
@@ -293,7 +290,11 @@ impl Local {
             // `after` becomes `None` if the store returned fewer entries than were asked for, and so has no more.
             let last = read.get((limit + OWN_ENTRIES_AT_ONCE - 1) as usize);
             after = last.and_then(|one| Some(one.event.entry()?.key.clone()));
-            read.retain(|one| one.event.entry().is_none_or(|entry| !is_own(&entry.key)));
+            read.retain(|one| {
+                one.event
+                    .entry()
+                    .is_none_or(|entry| !is_reserved(&entry.key))
+            });
             writes.append(&mut read);
             if after.is_none() {
                 break;
