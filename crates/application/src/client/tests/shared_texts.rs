@@ -173,3 +173,24 @@ async fn a_recreated_topic_keeps_the_owners_own_text_but_not_one_that_she_only_c
     let shared = aya.topic(FAMILY).await.shared_title.expect("a title");
     assert_eq!(shared.text, TITLE);
 }
+
+#[tokio::test(start_paused = true)]
+async fn the_view_of_a_titled_topic_reads_nothing_for_the_description_of_another() {
+    let aya = Device::new(&Hub::new(), "Aya", None).await;
+    aya.found_family(&[]).await;
+    aya.set_title(FAMILY, TITLE).await;
+    let founded = aya.client.create_private(name("club")).await;
+    founded.expect("founded");
+    let count_reads = async || {
+        settle().await;
+        // The first view fills the caches.
+        aya.client.topic(name(FAMILY)).await.expect("joined");
+        aya.profile.store().take_reads();
+        aya.client.topic(name(FAMILY)).await.expect("joined");
+        aya.profile.store().take_reads().len()
+    };
+    let before = count_reads().await;
+    let described = aya.client.set_description(name("club"), "Sundays").await;
+    described.expect("set");
+    assert_eq!(count_reads().await, before);
+}

@@ -30,19 +30,21 @@ impl Stored {
     ) -> Result<BTreeMap<TopicId, SharedTexts>, Failure> {
         let mut all = BTreeMap::new();
         for &topic in groups {
-            all.insert(topic, self.find_shared_texts(topic).await?);
+            let texts = self.find_shared_texts(topic, &[TITLE_KEY, DESCRIPTION_KEY]);
+            all.insert(topic, texts.await?);
         }
         if all.values().all(|texts| texts.title.is_none()) {
             return Ok(all);
         }
         // An admin could give a topic the title of another of the user's topics, and so get messages that were meant
-        // for that one. Collect what all topics are called, to find such namesakes.
+        // for that one. Collect what all topics are called, to find such namesakes. The view of a single topic needs
+        // this too, because front ends show its title.
         let mut called = Vec::new();
         for topic in self.book.list_joined().await? {
             let is_group = topic.visibility == Visibility::Private && !is_talk_name(&topic.name);
             let title = match all.get(&topic.id) {
                 Some(texts) => texts.title.clone(),
-                None if is_group => self.find_shared_texts(topic.id).await?.title,
+                None if is_group => self.find_shared_texts(topic.id, &[TITLE_KEY]).await?.title,
                 None => None,
             };
             let nickname = names.get(Named::Topic(topic.id));
@@ -65,9 +67,14 @@ impl Stored {
         Ok(all)
     }
 
-    async fn find_shared_texts(&self, topic: TopicId) -> Result<SharedTexts, Failure> {
+    /// Reads only the texts whose keys are `wanted`.
+    async fn find_shared_texts(
+        &self,
+        topic: TopicId,
+        wanted: &[&str],
+    ) -> Result<SharedTexts, Failure> {
         let mut keys = Vec::new();
-        for key in [TITLE_KEY, DESCRIPTION_KEY] {
+        for &key in wanted {
             keys.push(EntryKey::new(key).map_err(Failure::unexpected)?);
         }
         let writes = self.store.entries_of(topic, keys).await?;
