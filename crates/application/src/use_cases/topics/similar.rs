@@ -29,13 +29,8 @@ impl Stored {
                 Some(Remedy::Topic(TopicRemedy::JoinTopic { topic })) => topic.clone(),
                 _ => return failure,
             };
-            // If the topics cannot be read, the failure is still right without them.
-            let similar = self.list_similar_topics(&topic).await.unwrap_or_default();
-            if similar.is_empty() {
-                failure
-            } else {
-                failure.remedy(TopicRemedy::UseSimilarTopic { topic, similar })
-            }
+            let similar = self.list_similar_topics(&topic).await;
+            choose_remedy(failure, topic, similar)
         })
     }
 
@@ -52,6 +47,22 @@ impl Stored {
         views.sort_by_key(|view| view.visibility == Visibility::Public);
         views.truncate(NAMED_MAX);
         Ok(views.into_iter().map(|view| view.name).collect())
+    }
+}
+
+/// If the topics could not be read, the failure keeps its code and says why. It then no longer advises joining, because
+/// the user may have meant one of them.
+fn choose_remedy(
+    failure: Failure,
+    topic: TopicName,
+    similar: Result<Vec<TopicName>, Failure>,
+) -> Failure {
+    match similar {
+        Ok(similar) if similar.is_empty() => failure,
+        Ok(similar) => failure.remedy(TopicRemedy::UseSimilarTopic { topic, similar }),
+        Err(unread) => failure
+            .detail(unread.in_one_line())
+            .remedy(TopicRemedy::ListTopics),
     }
 }
 
@@ -91,7 +102,19 @@ fn is_separator(c: char) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use kukuri_domain::TopicRef;
+
     use super::*;
+
+    #[test]
+    fn if_the_topics_cannot_be_read_the_failure_says_why_and_advises_no_join() {
+        let topic: TopicName = "family".parse().expect("a name");
+        let not_joined = Failure::not_joined(&TopicRef::Name(topic.clone()));
+        let failure = choose_remedy(not_joined, topic, Err(Failure::unexpected("unreadable")));
+        assert_eq!(failure.code, crate::Code::NotJoined);
+        assert!(failure.in_one_line().contains("unreadable"), "{failure:?}");
+        assert_eq!(failure.hint.as_deref(), Some("see which topics are joined"));
+    }
 
     #[test]
     fn a_part_of_a_name_and_one_typing_error_are_similar() {

@@ -67,17 +67,29 @@ impl<'a> Target<'a> {
             }
         };
         if view.visibility == Visibility::Public {
-            warn_of_private_titles(client, console, &view.name).await;
+            for warning in list_title_warnings(client.topics().await, &view.name) {
+                console.warn(&warning);
+            }
         }
         Ok(view)
     }
 }
 
-/// Warns of each private topic that the user sees under the name of the `public` one. They may have meant that topic,
-/// but a title or a nickname finds none.
-async fn warn_of_private_titles(client: &Client, console: Console, public: &TopicName) {
-    // The topic is joined by now, so a list that cannot be read must not fail the command.
-    let topics = client.topics().await.unwrap_or_default();
+/// Returns a warning for each private topic that the user sees under the name of the `public` one. They may have meant
+/// that topic, but a title or a nickname finds none.
+///
+/// The topic is joined by now, so a list that cannot be read is a warning too, and does not fail the command.
+fn list_title_warnings(topics: Result<Vec<TopicView>, Failure>, public: &TopicName) -> Vec<String> {
+    let topics = match topics {
+        Ok(topics) => topics,
+        Err(failure) => {
+            return vec![render::names::titles_not_compared(
+                public,
+                &failure.in_one_line(),
+            )];
+        }
+    };
+    let mut warnings = Vec::new();
     for topic in &topics {
         let shared = topic.shared_title.iter().map(|title| &title.text);
         let mut titles = shared.chain(&topic.title).chain(&topic.original_title);
@@ -85,9 +97,10 @@ async fn warn_of_private_titles(client: &Client, console: Console, public: &Topi
             && topic.name != *public
             && titles.any(|title| title.parse::<TopicName>().is_ok_and(|name| name == *public))
         {
-            console.warn(&render::names::only_a_title(public, &topic.name));
+            warnings.push(render::names::only_a_title(public, &topic.name));
         }
     }
+    warnings
 }
 
 /// Whether a text has the start of a link and no invite in it.
@@ -128,4 +141,20 @@ pub async fn link(
         console.answer(&json!({ "link": link }), |_| link.clone())
     })
     .await
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_list_of_topics_that_cannot_be_read_is_a_warning() {
+        let public: TopicName = "family".parse().expect("a name");
+        let warnings =
+            list_title_warnings(Err(Failure::unexpected("unreadable")), &public).concat();
+        assert!(
+            warnings.contains("#family") && warnings.contains("unreadable"),
+            "{warnings}"
+        );
+    }
 }
