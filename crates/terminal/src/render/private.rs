@@ -87,7 +87,13 @@ pub fn ticket(ticket: &TicketPreview, now: UnixMs) -> String {
     let inviter = &ticket.inviter;
     let by = match &inviter.name {
         Some(name) => format!("{} ({})", text::one_line(name), inviter.pubkey.npub()),
-        None => inviter.pubkey.npub(),
+        None => say!(
+            "the account with the public key {key}\n\
+             The invite gives no name. To check who sent it, compare the safety words.",
+            "公開鍵が {key} のアカウント\n\
+             招待に名前は書かれていません。誰からの招待かは、照合ワードで確かめてください。",
+            key = inviter.pubkey.npub()
+        ),
     };
     let end = match ticket.expires_at.map(|at| at.0.saturating_sub(now.0)) {
         None => say!("it has no end", "期限なし"),
@@ -512,6 +518,24 @@ mod tests {
             pubkey: AuthorId([2; 32]),
             name: Some("ken".to_owned()),
         }
+    }
+
+    #[test]
+    fn an_invite_without_a_name_says_what_its_key_is() {
+        let preview = TicketPreview {
+            topic: "family".parse().expect("a name"),
+            spelling: None,
+            inviter: ken().pubkey.into(),
+            once: true,
+            expires_at: None,
+            words: "one two three four five".to_owned(),
+            replaces: None,
+        };
+        let shown = ticket(&preview, UnixMs(0));
+        let key = ken().pubkey.npub();
+        let expected =
+            format!("from the account with the public key {key}\nThe invite gives no name.");
+        assert!(shown.contains(&expected), "{shown}");
     }
 
     #[test]
