@@ -77,7 +77,7 @@ fn slow_a_write_to_a_reserved_key_is_made_with_a_warning() {
     create(&mika, "family");
     for (line, input, is_reserved) in [
         ("kv put family .kukuri/title x", "", true),
-        ("kv delete family .kukuri/timer", "", true),
+        ("kv delete family .kukuri/title", "", true),
         (
             "kv import family",
             r#"{"key":".kukuri/description","value":"x"}"#,
