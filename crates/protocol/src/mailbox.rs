@@ -43,7 +43,7 @@ use topic::Topic;
 
 pub use connection::ANSWER_MS;
 pub use io::{
-    Admission, Choice, ConnectionId, Effect, Input, Job, Mail, Parcel, Role, Snapshot, TopicInput,
+    Choice, ConnectionId, Effect, Input, Job, Mail, Parcel, Role, Snapshot, TopicInput,
     UnsealedParcel,
 };
 pub use link::Outcome;
@@ -250,9 +250,27 @@ impl Mailboxes {
         for url in &urls {
             self.follow(url, now);
         }
-        let mut has_news = self.advance_topics(now);
-        if self.follow_admissions() {
-            has_news |= self.advance_topics(now);
+        let mut has_news = false;
+        for (id, topic) in &mut self.topics {
+            let job = topic.next_job(&self.links, now);
+            let group = topic.group();
+            self.effects.extend(job.map(|job| Effect::Job(group, job)));
+            let changes = topic.review(&self.links, now);
+            has_news |= changes.is_status_changed;
+            if !changes.dots.is_empty() {
+                self.effects.push(Effect::DotsChanged(*id, changes.dots));
+            }
+            if changes.was_read {
+                self.effects.push(Effect::Read(*id));
+            }
+            for url in topic.replicas.keys().filter(|_| changes.has_new_post) {
+                self.links
+                    .entry(url.clone())
+                    .and_modify(|link| link.hurry(now));
+            }
+            let cleared = changes.cleared.into_iter();
+            self.effects
+                .extend(cleared.map(|url| Effect::Cleared(*id, url)));
         }
         self.topics.retain(|_, topic| !topic.is_over());
         let mut wakes = Vec::new();
@@ -294,48 +312,6 @@ impl Mailboxes {
             self.wakes_at_ms = next;
             self.effects.push(Effect::Wake { at_ms });
         }
-    }
-
-    /// Begins the next job of each topic, and reviews it. Returns whether the status of one has changed.
-    fn advance_topics(&mut self, now: Now) -> bool {
-        let mut has_news = false;
-        for (id, topic) in &mut self.topics {
-            let job = topic.next_job(&self.links, now);
-            let group = topic.group();
-            self.effects.extend(job.map(|job| Effect::Job(group, job)));
-            let changes = topic.review(&self.links, now);
-            has_news |= changes.is_status_changed;
-            if !changes.dots.is_empty() {
-                self.effects.push(Effect::DotsChanged(*id, changes.dots));
-            }
-            if changes.was_read {
-                self.effects.push(Effect::Read(*id));
-            }
-            for url in topic.replicas.keys().filter(|_| changes.has_new_post) {
-                self.links
-                    .entry(url.clone())
-                    .and_modify(|link| link.hurry(now));
-            }
-            let cleared = changes.cleared.into_iter();
-            self.effects
-                .extend(cleared.map(|url| Effect::Cleared(*id, url)));
-        }
-        has_news
-    }
-
-    /// Tells each direct message where its [`Admission`]'s person reads the shared topic. Returns whether that is news.
-    fn follow_admissions(&mut self) -> bool {
-        let find_relays = |topic: &Topic| {
-            let admission = topic.admission()?;
-            let shared = self.topics.get(&admission.through)?;
-            Some(shared.evidence.list_relays_for(admission))
-        };
-        let all = Vec::from_iter(self.topics.values().map(find_relays));
-        let mut has_changed = false;
-        for (topic, relays) in self.topics.values_mut().zip(all) {
-            has_changed |= topic.set_expected_at(relays.unwrap_or_default());
-        }
-        has_changed
     }
 
     fn keep_connected(&mut self, url: &RelayUrl, now: Now) {

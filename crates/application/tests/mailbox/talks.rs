@@ -80,7 +80,7 @@ async fn an_answered_talk_has_its_dots_before_the_other_person_is_back() {
     world.sit(&mut oma, answer).await;
     world.sit(&mut ken, show).await;
 
-    // Ken's node has admitted Oma. She does not know that yet, so she has written nothing to the talk's own mailbox.
+    // Ken's node has admitted Oma. She does not know that yet.
     world.start(&mut ken).await;
     settle().await;
     assert!(is_open(&ken).await);
@@ -92,16 +92,72 @@ async fn an_answered_talk_has_its_dots_before_the_other_person_is_back() {
     assert_eq!(world.sit(&mut ken, marks).await, (false, 0, [true; 2]));
     world.sit(&mut oma, show).await;
     assert_eq!(world.sit(&mut oma, texts).await, ["hello", "hi", "lunch?"]);
+}
 
-    // The admission is still in the family's mailbox, but it counts no longer once she has switched this one off.
-    let switch_off = async |oma: &Person| {
-        let (topic, _) = show(oma).await;
-        let dropped = oma.client().drop_mailbox_relays(&topic.named(), Vec::new());
-        dropped.await.expect("switched off");
+/// What Oma does after she has answered, and before Ken has let her in.
+#[derive(Debug, Clone, Copy)]
+enum SecondThought {
+    SwitchOff,
+    LeaveTalk,
+}
+
+#[rstest]
+#[tokio::test(start_paused = true)]
+async fn a_talk_has_no_dots_if_the_other_person_has_stopped_waiting(
+    #[values(SecondThought::SwitchOff, SecondThought::LeaveTalk)] thought: SecondThought,
+) {
+    let world = World::default();
+    let [mut ken, mut oma] = world.family_using(&[ONE]).await;
+    let ask = async |ken: &Person| ken.say_in(talk(ken, oma.author).await, "hello").await;
+    let first = world.sit(&mut ken, ask).await;
+    let answer = async |oma: &Person| oma.say_in(talk(oma, ken.author).await, "hi").await;
+    world.sit(&mut oma, answer).await;
+    let stop_waiting = async |oma: &Person| {
+        let (client, topic) = (oma.client(), show(oma).await.0.named());
+        match thought {
+            SecondThought::SwitchOff => {
+                let dropped = client.drop_mailbox_relays(&topic, Vec::new());
+                dropped.await.expect("switched off");
+            }
+            SecondThought::LeaveTalk => drop(client.leave(&topic).await.expect("left")),
+        }
     };
-    world.sit(&mut oma, switch_off).await;
-    let (is_missing, _, dots) = world.sit(&mut ken, marks).await;
-    assert_eq!((is_missing, dots), (true, [false; 2]));
+    world.sit(&mut oma, stop_waiting).await;
+
+    // Her `Join` is still in the family's mailbox, so Ken's node admits her.
+    world.start(&mut ken).await;
+    settle().await;
+    assert!(is_open(&ken).await);
+    let second = ken.say_in(&show(&ken).await.0.named(), "lunch?").await;
+    settle().await;
+    // The first post keeps its dot, because it reached her through the family's mailbox.
+    let (is_missing, _, dots) = show_marks(&ken, [first, second]).await;
+    assert_eq!((is_missing, dots), (true, [true, false]));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_post_with_a_dot_arrives_although_the_admission_has_left_the_shared_mailbox() {
+    let world = World::default();
+    let [mut ken, mut oma] = world.family_using(&[ONE]).await;
+    let ask = async |ken: &Person| talk(ken, oma.author).await;
+    world.sit(&mut ken, ask).await;
+    let answer = async |oma: &Person| talk(oma, ken.author).await;
+    world.sit(&mut oma, answer).await;
+
+    world.start(&mut ken).await;
+    settle().await;
+    let client = ken.client();
+    let with_oma = show(&ken).await.0.named();
+    let dropped = client.drop_mailbox_relays(home(), Vec::new());
+    dropped.await.expect("switched off");
+    let added = client.add_mailbox_relays(&with_oma, typed(&[ONE]));
+    added.await.expect("added");
+    let post = ken.say_in(&with_oma, "lunch?").await;
+    settle().await;
+    settle().await;
+    assert!(ken.delivery_in(&with_oma, post).await.is_in_mailbox);
+    ken.stop().await;
+    assert_eq!(world.sit(&mut oma, texts).await, ["lunch?"]);
 }
 
 #[rstest]

@@ -11,7 +11,6 @@ use kukuri_domain::{
     topic::GroupId,
 };
 use kukuri_ports::{FromRelay, RelayError, ToRelay};
-use serde::{Deserialize, Serialize};
 
 use crate::membership::Members;
 
@@ -176,22 +175,9 @@ pub struct Snapshot {
     pub members: Members,
     /// Whether the topic warns of a lost device. `events` then has only the warnings.
     pub has_lost_device: bool,
-    /// In a direct message, the admission that this device has lately sent to the other person.
-    pub admission: Option<Admission>,
-}
-
-/// The event that tells a person, through the mailbox of a shared topic, that they are now in a direct message.
-///
-/// They write no head for the direct message until they have fetched it. Meanwhile, their head in the shared topic
-/// shows where they will look (ADR 0112).
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Admission {
-    /// Who was admitted.
-    pub person: AuthorId,
-    /// The shared topic.
-    pub through: TopicId,
-    /// The event's id.
-    pub event: EventId,
+    /// While this device waits to be let into a direct message, the other person's devices that may let it in. They
+    /// stand in for the members, which only the log could name (ADR 0112).
+    pub inviters: Option<BTreeSet<DeviceId>>,
 }
 
 /// A parcel before it is sealed.

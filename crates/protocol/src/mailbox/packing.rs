@@ -106,6 +106,10 @@ pub(super) fn plan(
 ) -> Vec<Due> {
     match (role, wanted.filter(|wanted| wanted.may_write())) {
         (Role::Use, None) => Vec::new(),
+        // Nobody may let this device in, so no head must say that it reads here.
+        (Role::Use, Some(wanted)) if wanted.is_waiting && wanted.members.devices.is_empty() => {
+            own.values().filter_map(blank).collect()
+        }
         (Role::Use, Some(wanted)) => {
             // Each copy of a profile has received the other's events, and they would overwrite the head in turn.
             let held = BTreeSet::from_iter(own.values().flat_map(OwnParcel::events));

@@ -43,8 +43,6 @@ pub(super) struct Replica {
     pub(super) receipts: BTreeMap<ParcelId, EventId>,
     /// The heads of others, unless they are blank.
     heads: BTreeMap<Address, Head>,
-    /// The addresses of which a parcel has come, even a blank one.
-    pub(super) writers: BTreeSet<Address>,
     /// The opened parcels that are not taken yet.
     pub(super) waiting: BTreeMap<ParcelId, Waiting>,
     pub(super) due: Vec<Due>,
@@ -101,7 +99,6 @@ impl Replica {
             sent: BTreeMap::new(),
             receipts: BTreeMap::new(),
             heads: BTreeMap::new(),
-            writers: BTreeSet::new(),
             waiting: BTreeMap::new(),
             due: Vec::new(),
             due_since_ms: now.mono_ms,
@@ -189,7 +186,6 @@ impl Replica {
         }
         let written_at = UnixMs(label.created_at.saturating_mul(1_000));
         self.read.dates.insert(key, label.created_at);
-        self.writers.insert(writer);
         if is_own {
             self.own
                 .insert(label.number, OwnParcel::new(label, contents.as_ref()));

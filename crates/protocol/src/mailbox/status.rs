@@ -16,7 +16,7 @@ use kukuri_ports::COMPLETE_SHOWN_MAX;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Admission, Mailboxes, Outcome, Pause, Role,
+    Mailboxes, Outcome, Pause, Role,
     budget::Urgency,
     link::Link,
     replica::{Head, Replica},
@@ -45,12 +45,11 @@ pub struct Evidence {
     pub deposited: Arc<BTreeSet<EventId>>,
     /// Whether all wanted statements are among them.
     pub has_log: bool,
-    /// The other people who have no head at any relay, and are not among the `readers`; `None` until one was read.
+    /// The other people who have no head at any relay; `None` until one was read.
     pub missing: Option<BTreeSet<AuthorId>>,
     /// The other people whose latest head does not open here, although they have had time to learn of this device.
     pub unaware: BTreeSet<AuthorId>,
-    /// The other people who have a head that opens here, at each relay. A person whose [`Admission`] waits for them
-    /// counts too.
+    /// The other people who have a head that opens here, at each relay.
     pub readers: BTreeMap<RelayUrl, BTreeSet<AuthorId>>,
     /// How many own messages that a member has not confirmed belong into the mailbox, and are not known to be there.
     pub unsent: usize,
@@ -92,22 +91,10 @@ impl Evidence {
             && self.readers.values().any(|people| people.contains(&person))
     }
 
-    /// The relays at which an admission's person reads this mailbox, provided that the admission is in it.
-    pub(super) fn list_relays_for(&self, admission: Admission) -> BTreeSet<RelayUrl> {
-        let reads = |people: &BTreeSet<AuthorId>| people.contains(&admission.person);
-        let relays = self.readers.iter().filter(|(_, people)| reads(people));
-        if self.deposited.contains(&admission.event) {
-            relays.map(|(url, _)| url.clone()).collect()
-        } else {
-            BTreeSet::new()
-        }
-    }
-
     pub(super) fn gather<'a>(
         replicas: impl Iterator<Item = (&'a RelayUrl, &'a Replica)>,
         wanted: &Wanted,
         addresses: &BTreeMap<Address, DeviceId>,
-        expected_at: &BTreeSet<RelayUrl>,
         now: Now,
     ) -> Self {
         let members = &wanted.members;
@@ -132,9 +119,6 @@ impl Evidence {
                     readers.extend(head.opens_here.then_some(*person));
                 }
             }
-            if expected_at.contains(url) {
-                readers.extend(find_newcomer(replica, wanted, addresses));
-            }
             if !readers.is_empty() || !Safeguard::RequireAnotherHead.is_on() {
                 deposited.extend(
                     replica
@@ -148,8 +132,7 @@ impl Evidence {
             .devices
             .values()
             .flat_map(|it| it.others.iter().copied());
-        let readers = BTreeSet::from_iter(evidence.readers.values().flatten().copied());
-        let missing = everybody.filter(|it| !latest.contains_key(it) && !readers.contains(it));
+        let missing = everybody.filter(|person| !latest.contains_key(person));
         evidence.missing = (!evidence.readers.is_empty()).then(|| missing.collect());
 
         latest.retain(|_, head| !head.opens_here);
@@ -199,23 +182,6 @@ impl Evidence {
     }
 }
 
-/// The person of the admission, if they are a member and have written nothing to this relay. After that, only their
-/// head counts, because they may have switched the mailbox off.
-fn find_newcomer(
-    replica: &Replica,
-    wanted: &Wanted,
-    addresses: &BTreeMap<Address, DeviceId>,
-) -> Option<AuthorId> {
-    let person = wanted.admission?.person;
-    let mut theirs = addresses.clone();
-    theirs.retain(|_, id| {
-        let device = wanted.members.devices.get(id);
-        device.is_some_and(|device| device.others.contains(&person))
-    });
-    let has_written = theirs.keys().any(|it| replica.writers.contains(it));
-    (!theirs.is_empty() && !has_written).then_some(person)
-}
-
 impl Mailboxes {
     /// The status of a topic's mailbox; `None` if it has none.
     pub fn status(&self, topic: TopicId) -> Option<Status> {
@@ -242,6 +208,8 @@ impl Mailboxes {
             if waiting.is_some()
                 && replica.role == Role::Use
                 && !topic.is_stuck()
+                // What is written to a device that waits still travels in another topic.
+                && topic.wanted.as_ref().is_some_and(|it| !it.is_waiting)
                 && !link.clock_differs()
             {
                 status.read.insert(url.clone());
@@ -265,12 +233,10 @@ impl Mailboxes {
     /// be left that are no post or removal and have to wait for the budget. A relay that has failed is not
     /// waited for, unless it is being dialled early and no other one works.
     pub fn is_settled(&self, topic: Option<TopicId>, now: Now) -> bool {
-        // A direct message's posts arrive only after its admission, so the topic that carries that must settle too.
-        let admission = topic.and_then(|id| self.topics.get(&id)?.admission());
-        let is_meant = |id: TopicId| {
-            topic.is_none_or(|it| it == id) || admission.is_some_and(|it| it.through == id)
-        };
-        let mut topics = self.topics.iter().filter(|(id, _)| is_meant(**id));
+        let mut topics = self
+            .topics
+            .iter()
+            .filter(|(id, _)| topic.is_none_or(|it| it == **id));
         topics.all(|(id, topic)| {
             let is_done = |replica: &Replica, link: &Link| {
                 let is_pressing = |urgency| {

@@ -19,7 +19,7 @@ use kukuri_domain::{
 use kukuri_ports::RelayError;
 
 use super::{
-    Admission, ConnectionId, Job, Mail, Parcel, Role, Snapshot, TopicInput, UnsealedParcel,
+    ConnectionId, Job, Mail, Parcel, Role, Snapshot, TopicInput, UnsealedParcel,
     connection::Report,
     link::{Link, Progress},
     packing::{Due, Load, OwnParcel},
@@ -67,8 +67,6 @@ pub(super) struct Topic {
     must_plan: bool,
     /// What the next review reports.
     changes: Changes,
-    /// The relays at which the person of the [`Admission`] will look, once they have fetched that.
-    expected_at: BTreeSet<RelayUrl>,
     pub(super) evidence: Evidence,
 }
 
@@ -121,7 +119,6 @@ impl Topic {
             retry_at_ms: None,
             must_plan: false,
             changes: Changes::default(),
-            expected_at: BTreeSet::new(),
             evidence: Evidence::default(),
         }
     }
@@ -139,18 +136,6 @@ impl Topic {
             .as_ref()
             .map(|it| it.active_at)
             .unwrap_or_default()
-    }
-
-    pub(super) fn admission(&self) -> Option<Admission> {
-        self.wanted.as_ref()?.admission
-    }
-
-    /// Returns whether the relays differ from the earlier ones, so that a review is due.
-    pub(super) fn set_expected_at(&mut self, relays: BTreeSet<RelayUrl>) -> bool {
-        let has_changed = relays != self.expected_at;
-        self.expected_at = relays;
-        self.must_plan |= has_changed;
-        has_changed
     }
 
     pub(super) fn replica(&self, url: &RelayUrl) -> Option<&Replica> {
@@ -242,12 +227,12 @@ impl Topic {
 
     // --- reading -----------------------------------------------------------------------------
 
-    /// Whether it needs a connection to this relay. A device without a place does not.
+    /// Whether it needs a connection to this relay. A device without a place does not, unless it waits for one.
     pub(super) fn uses(&self, url: &RelayUrl) -> bool {
         self.replica(url)
             .is_some_and(|replica| match (replica.role, &self.wanted) {
                 (Role::Clear, _) | (Role::Leave, Some(_)) => true,
-                (Role::Use, Some(wanted)) => wanted.members.is_in,
+                (Role::Use, Some(wanted)) => wanted.members.is_in || wanted.is_waiting,
                 (_, None) => false,
             })
     }
@@ -478,7 +463,8 @@ impl Topic {
     }
 
     fn set_wanted(&mut self, snapshot: Snapshot, now: Now) {
-        let devices = snapshot.members.devices.keys();
+        let wanted = Wanted::new(snapshot, now.unix);
+        let devices = wanted.members.devices.keys();
         let known = BTreeMap::from_iter(
             self.addresses
                 .iter()
@@ -501,7 +487,7 @@ impl Topic {
                 replica.add_unread(*address, now);
             }
         }
-        let leaves = &snapshot.members.leaves;
+        let leaves = &wanted.members.leaves;
         self.leavers
             .retain(|_, leave| leaves.values().any(|id| id == leave));
         for (address, device) in &self.addresses {
@@ -514,7 +500,6 @@ impl Topic {
                 .retain(|(writer, _), _| addresses.contains_key(writer));
         }
         self.addresses = addresses;
-        let wanted = Wanted::new(snapshot, now.unix);
         self.changes.has_new_post |= self
             .wanted
             .as_ref()
@@ -675,8 +660,7 @@ impl Topic {
                 .replicas
                 .iter()
                 .filter(|(url, _)| !links.get(*url).is_some_and(Link::clock_differs));
-            let evidence =
-                Evidence::gather(replicas, wanted, &self.addresses, &self.expected_at, now);
+            let evidence = Evidence::gather(replicas, wanted, &self.addresses, now);
             let before = mem::replace(&mut self.evidence, evidence);
             changes.dots = self.evidence.changed_dots(&before, wanted);
             changes.is_status_changed = self.evidence.differs_in_status(&before);

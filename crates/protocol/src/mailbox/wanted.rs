@@ -15,7 +15,7 @@ use kukuri_domain::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::{Admission, Snapshot};
+use super::Snapshot;
 use crate::{membership::Members, safeguard::Safeguard};
 
 pub(super) const DAY_MS: u64 = 24 * 60 * 60_000;
@@ -84,7 +84,8 @@ pub(super) struct Wanted {
     pub(super) messages: Vec<(EventId, UnixMs)>,
     pub(super) receipts: Vec<EventId>,
     pub(super) active_at: UnixMs,
-    pub(super) admission: Option<Admission>,
+    /// Whether this device waits to be let in, and `members` has only its [inviters](Snapshot::inviters).
+    pub(super) is_waiting: bool,
 }
 
 impl Wanted {
@@ -98,8 +99,12 @@ impl Wanted {
             active_at,
             mut members,
             has_lost_device,
-            admission,
+            inviters,
         } = snapshot;
+        for inviter in inviters.iter().flatten() {
+            members.devices.entry(*inviter).or_default();
+            members.readers.insert(*inviter);
+        }
         if has_lost_device || !Safeguard::DepositSecret.is_on() {
             members.secret = None;
         }
@@ -140,7 +145,7 @@ impl Wanted {
             messages,
             receipts,
             active_at,
-            admission,
+            is_waiting: inviters.is_some(),
         }
     }
 

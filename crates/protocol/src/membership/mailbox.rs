@@ -59,6 +59,10 @@ impl Membership {
         secrets: Vec<(EventId, EpochSecret)>,
         now: Now,
     ) -> Done {
+        if self.log.is_none() && !statements.is_empty() {
+            // It is refused until the parcels have the whole admission, and this device then goes on waiting.
+            let _ = self.take_admission(statements.values().flatten().cloned().collect(), now);
+        }
         let crossed_writers = self.hear_writers(statements);
         for (epoch, secret) in secrets {
             if self.is_in() && !self.secrets.contains_key(&epoch) {

@@ -1,4 +1,4 @@
-//! The format of the two sealed events by which a talk opens without a meeting, and their records.
+//! The format of the two sealed events by which a talk opens without a meeting, and the record of those that came.
 //!
 //! `use_cases::talks::opening` has the steps. Such an event must never hold a secret. Nor may it have a field
 //! `topic_id`, because earlier releases would then take it for first messages.
@@ -7,7 +7,7 @@ use kukuri_domain::{
     EventOrder, SignedEvent, TopicId, TopicKeys, UnixMs, VerifiedEvent, limits::PARCEL_LIFE_MS,
     topic::Visibility,
 };
-use kukuri_protocol::{json::record_key, mailbox::Admission};
+use kukuri_protocol::json::record_key;
 use serde::{Deserialize, Serialize};
 
 use super::find_talk;
@@ -18,9 +18,6 @@ use crate::{
 
 /// The prefix of the keys, which go on with the talk. Expendable: the person who waits sends their `Join` again.
 const RECEIVED: RecordKey<ReceivedOpening> = record_key("opening/").expendable();
-
-/// The prefix of the keys for the admission that was sent in each talk. Expendable: only marks depend on it.
-const ADMISSION: RecordKey<Admission> = record_key("admission/").expendable();
 
 /// The time for which such an event stays in its topic, in milliseconds.
 pub(crate) const OPENING_MS: u64 = PARCEL_LIFE_MS;
@@ -127,25 +124,6 @@ impl LocalEntries {
                 .await?;
         }
         Ok(())
-    }
-
-    /// Records the event by which this device has answered a `Join`, until that event ends.
-    pub(crate) async fn record_admission(
-        &self,
-        talk: TopicId,
-        admission: Admission,
-    ) -> Result<(), StoreError> {
-        let _one_at_a_time = self.writing.lock().await;
-        let until = UnixMs(self.clock.now().unix.0 + OPENING_MS);
-        self.set(ADMISSION.join(talk), Some(&admission), Some(until))
-            .await
-    }
-
-    pub(crate) async fn find_admission(
-        &self,
-        talk: TopicId,
-    ) -> Result<Option<Admission>, StoreError> {
-        self.reader().get(ADMISSION.join(talk)).await
     }
 
     async fn unseal_opening(&self, event: &SignedEvent) -> Option<(Opening, UnixMs)> {

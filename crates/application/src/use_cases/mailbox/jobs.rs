@@ -196,7 +196,6 @@ impl Jobs {
             .newest_received(topic, PARCEL_RECEIPTS_MAX as u32)
             .await?;
         let newest = store.newest(topic, 1, None).await?.pop();
-        let admission = self.engine.local().find_admission(topic).await?;
 
         // Read the members only now, after the events (see the top of this file). `take_statements` returns them, and
         // changes nothing when it is given no statements.
@@ -212,6 +211,11 @@ impl Jobs {
             events.retain(is_warning);
         }
         notices.append(&mut events);
+        let inviters = if members.log.is_empty() {
+            self.talks.list_inviters(topic).await?
+        } else {
+            None
+        };
         let snapshot = Snapshot {
             events: notices,
             confirmed,
@@ -221,7 +225,7 @@ impl Jobs {
             active_at: newest.map(|it| it.event.order().at()).unwrap_or_default(),
             members,
             has_lost_device,
-            admission,
+            inviters,
         };
         Ok((snapshot, lost))
     }

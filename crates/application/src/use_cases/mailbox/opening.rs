@@ -62,7 +62,7 @@ impl Mailboxes {
                     .await;
                 if !shared.is_empty() && self.talks.go_on_opening(&talk, &shared).await? {
                     pass.has_changed = true;
-                    // The step may have recorded an admission.
+                    // A hold that kept this device from writing its head may have ended.
                     self.send(Request::Reload(talk.topic)).await;
                 }
             }

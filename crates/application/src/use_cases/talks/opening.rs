@@ -10,6 +10,9 @@
 //! 3. The waiting device checks that log against its invite. The talk's own mailbox then brings the talk's secret and
 //!    the posts.
 //!
+//! While it waits, the device already uses the talk's own mailbox. That shows the other person that their posts will be
+//! picked up there, and brings the log even if the answer of step 2 does not arrive (ADR 0112).
+//!
 //! Must never send or accept such an event while `holds` finds a reason to keep the talk's messages back, such as a
 //! lost device. Must never admit a device that is no member of the shared topic, because a thief can sign with the
 //! person's account key too.
@@ -17,12 +20,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{
-    EventId, SignedEvent, TopicId, UnixMs, VerifiedEvent,
+    DeviceId, EventId, SignedEvent, TopicId, UnixMs, VerifiedEvent,
     roster::{Act, Statement},
 };
 use kukuri_protocol::{
     json::record_key,
-    mailbox::Admission,
     membership::{Command, Done},
 };
 use serde::{Deserialize, Serialize};
@@ -69,6 +71,28 @@ impl Talks {
                 && standing.is_some_and(|standing| standing == Standing::Waiting || has_event)
         });
         Ok(talks)
+    }
+
+    /// Lists the other person's devices that may let this device into a talk through the mailbox. There are none while
+    /// the talk's messages are held back. Returns `None` if the topic is no running talk with another person.
+    pub(crate) async fn list_inviters(
+        &self,
+        talk: TopicId,
+    ) -> Result<Option<BTreeSet<DeviceId>>, Failure> {
+        let is_meant = |it: &Talk| it.topic == talk && it.person != self.me();
+        let Some(joined) = self.list_joined(is_meant).await?.pop() else {
+            return Ok(None);
+        };
+        let person = joined.talk.person;
+        let mut inviters = BTreeSet::new();
+        if joined.phase == Phase::Waiting && self.hold_for(person).await?.is_none() {
+            for carrier in self.carriers().await?.list_open(person) {
+                let roster = self.engine.roster(carrier.topic.keys().id).await?;
+                let state = roster.unwrap_or_default().state;
+                inviters.extend(state.places_of(person).map(|place| place.device));
+            }
+        }
+        Ok(Some(inviters))
     }
 
     /// Takes the next step through one of the `shared` topics. Returns whether there was one.
@@ -162,12 +186,7 @@ impl Talks {
         let Some(log) = ask(group, Command::Admit(join)).await? else {
             return Ok(false);
         };
-        let admission = Admission {
-            person: talk.person,
-            through: shared.keys().id,
-            event: self.send_opening(talk, shared, None, log).await?,
-        };
-        self.local().record_admission(talk.topic, admission).await?;
+        self.send_opening(talk, shared, None, log).await?;
         Ok(true)
     }
 
@@ -207,16 +226,16 @@ impl Talks {
         through: &TopicHandle,
         join: Option<SignedEvent>,
         log: Vec<SignedEvent>,
-    ) -> Result<EventId, Failure> {
+    ) -> Result<(), Failure> {
         let text = json(&Opening {
             talk: talk.topic,
             join,
             log,
         })?;
-        let sent = through
+        through
             .send_invite(talk.person, &text, UnixMs(self.now().0 + OPENING_MS))
             .await?;
-        Ok(sent.id)
+        Ok(())
     }
 }
 

@@ -245,8 +245,7 @@ impl Simulation {
     }
 
     /// The events of a device's parcels at the relays that also have another person's head which it opens, and
-    /// the posts whose first lines are among them for that person. In a direct message, that person's head in
-    /// another topic is enough.
+    /// the posts whose first lines are among them for that person.
     fn list_waiting(&self, device: Device) -> BTreeSet<EventId> {
         let relays = &self.world.relays;
         let mut waiting = BTreeSet::new();
@@ -260,17 +259,12 @@ impl Simulation {
                     && relays.opens(device, sent)
             });
             for (topic, reader) in BTreeSet::from_iter(heads.map(|it| (it.topic, it.by.person))) {
-                for own in parcels.iter().filter(|it| it.by == device) {
-                    if own.topic == topic {
-                        waiting.extend(own.event_ids());
-                        lines.extend(relays.list_first_messages(own, self.world.authors[reader]));
-                    } else if self
-                        .talks
-                        .get(&own.topic)
-                        .is_some_and(|talk| talk.people.contains(&reader))
-                    {
-                        waiting.extend(own.event_ids());
-                    }
+                for own in parcels
+                    .iter()
+                    .filter(|it| (it.by, it.topic) == (device, topic))
+                {
+                    waiting.extend(own.event_ids());
+                    lines.extend(relays.list_first_messages(own, self.world.authors[reader]));
                 }
             }
         }
