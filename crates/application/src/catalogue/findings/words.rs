@@ -30,8 +30,8 @@ pub fn explain_pause(pause: MailboxPause) -> Words {
             "なくしたデバイスに読まれるおそれがあるため"
         ),
         MailboxPause::Restored => words!(
-            "this device was restored, and must first be online together with a member",
-            "このデバイスは復元後、まだメンバーと同時にオンラインになっていないため"
+            "this device is new to the topic or was restored, and must first be online together with a member",
+            "このデバイスは参加または復元のあと、まだメンバーと同時にオンラインになっていないため"
         ),
         MailboxPause::TooManyDevices => words!(
             "the topic has more than {MAILBOX_DEVICES_MAX} devices",

@@ -144,6 +144,20 @@ fn the_status_names_each_server_once_and_without_its_path() {
     assert_eq!(status(&[family(&mailbox), family(&paused)], NOW), expected);
 }
 
+/// A machine that has just joined with a shared secret gets the same pause as a restored one.
+#[test]
+fn a_device_that_has_met_no_member_is_not_simply_called_restored() {
+    let paused = MailboxView {
+        pause: Some(MailboxPause::Restored),
+        ..on(vec![ready("one.example")])
+    };
+    let shown = status(&[family(&paused)], NOW).join("\n");
+    assert!(
+        shown.contains("is new to the topic or was restored"),
+        "{shown}"
+    );
+}
+
 #[test]
 fn a_sync_is_in_step_only_with_servers_that_have_everything() {
     let first = |state, pause| {
