@@ -171,7 +171,12 @@ impl<Tz: TimeZone> Render<Tz> {
                 time = self.clock(entry.clock, before)
             )
         };
-        let mut rows = vec![(first, by(won, None), String::new())];
+        let origin = if won.is_copy {
+            say!("copied from the old topic", "元のトピックからのコピー")
+        } else {
+            String::new()
+        };
+        let mut rows = vec![(first, by(won, None), origin)];
         rows.extend(lost.iter().map(|(entry, lost_by)| {
             let shown = text::shortened(&value(entry), room);
             let head = say!("  lost: {value}", "  負け: {value}", value = shown);
@@ -375,6 +380,14 @@ config/colour = \"indigo\"         by aoi, 2026-11-23 09:20:01.114 +0
   lost: (deleted)                by taro, 2026-11-21 01:46:41.200 +0   2 days older
   lost: \"a\\u{1b}[2J \\\" by you\"   by 00000000, 09:20:01.114 +0          same clock, lower author";
         assert_eq!(shown, expected);
+    }
+
+    #[test]
+    fn why_says_that_a_value_is_only_a_copy() {
+        let mut copy = write(1, "aoi", Some("indigo"), 86, 0);
+        copy.is_copy = true;
+        let shown = render().entry_why(&copy, &[], NOW, 100);
+        assert!(shown.ends_with("+0   copied from the old topic"), "{shown}");
     }
 
     #[test]
