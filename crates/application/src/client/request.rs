@@ -1228,7 +1228,8 @@ requests! {
     /// Like [`entries`](Self::entries), but with the keys whose current write is a deletion or has expired.
     ///
     /// # Errors
-    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
+    /// [`Code::Untrusted`] if the owner has recreated the topic, until the user stays; [`Code::NotJoined`],
+    /// [`Code::Ambiguous`], [`Code::Database`].
     "kv.winners" [] KvWinners(query: EntryQuery) -> Entries,
     pub fn winning_writes = local.list_entries(&query, Listed::Winners);
 

@@ -271,6 +271,9 @@ impl Local {
         listed: Listed,
     ) -> Result<Entries, Failure> {
         let stored = self.stored();
+        if matches!(listed, Listed::Winners) {
+            stored.refuse_trust_in_recreated(&query.topic).await?;
+        }
         let topic = stored.find_readable(&query.topic).await?.id;
         let limit = query.limit.clamp(1, PAGE_ENTRIES_MAX);
         let mut writes = Vec::new();

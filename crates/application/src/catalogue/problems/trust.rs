@@ -4,6 +4,8 @@
 
 use kukuri_domain::{EntryKey, EventId, TopicName};
 
+use super::MoveRemedy;
+
 problems! {
     /// A problem with the writers whom a reader trusts.
     TrustProblem {
@@ -23,6 +25,10 @@ problems! {
             "{count} keys were not last written by somebody whom you trust: {first}, {others}",
             "信頼する相手が最後に書き込んだのではないキーが {count} 件あります: {first}, {others}",
             remedy = TrustRemedy::ExplainKey { key: first.clone() };
+        UntrustedTopic { topic: TopicName } => Untrusted,
+            "the owner has recreated #{topic}, and a thief may write in the owner's name in the old one",
+            "#{topic} は所有者が作り直しました。元のトピックでは、盗んだ人が所有者の名前で書き込むおそれがあります",
+            remedy = MoveRemedy::Move { topic: topic.clone() };
         NoAdminsInPublicTopic { topic: TopicName } => Usage,
             "#{topic} is a public topic, and has no admins",
             "#{topic} は公開トピックなので、管理者はいません",

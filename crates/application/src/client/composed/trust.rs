@@ -2,7 +2,8 @@
 //!
 //! Every member can write every key, and the greatest write wins. A key *fails* if its winning write, be it a value, a
 //! deletion or expired, is not by a trusted person, or is only a copy from before the topic was recreated. A reader
-//! then gets an error instead of any value, until a trusted person writes the key again.
+//! then gets an error instead of any value, until a trusted person writes the key again. In a topic that its
+//! owner has recreated, every read fails until the user moves or stays, because the thief signs as the owner there.
 //!
 //! Must never fall back to an earlier trusted write: newcomers lack it after 30 days, so members would disagree. Must
 //! never return a write other than the very one that it has checked.
@@ -53,6 +54,7 @@ impl Client {
     ///
     /// # Errors
     /// [`Code::Usage`](crate::Code::Usage) for [`Trusted::Admins`] in a public topic or one with a shared secret;
+    /// [`Code::Untrusted`](crate::Code::Untrusted) if the owner has recreated the topic;
     /// [`Code::Request`](crate::Code::Request) if the node is too old; those of [`entries`](Self::entries).
     pub async fn trust(
         &self,
@@ -65,9 +67,6 @@ impl Client {
             topic: topic.into(),
             trusted: trusted.to_vec(),
         };
-        // An older node does not say which writes are copies. It refuses this request, so it is never believed.
-        let probe = EntryQuery::first_page(&trust.topic, "", 1);
-        trust.client.winning_writes(probe).await?;
         trust.load_writers().await?;
         Ok(trust)
     }
@@ -167,6 +166,10 @@ impl Trust {
     }
 
     pub(super) async fn load_writers(&self) -> Result<Writers, Failure> {
+        // A node refuses this request while the topic is recreated. So does an older node, which does not say which
+        // writes are copies.
+        let probe = EntryQuery::first_page(&self.topic, "", 1);
+        self.client.winning_writes(probe).await?;
         let mut people = BTreeSet::new();
         for trusted in &self.trusted {
             match trusted {

@@ -168,6 +168,22 @@ async fn only_the_owners_own_writes_are_trusted_after_each_recreation() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn nobody_is_trusted_in_a_recreated_topic_until_the_reader_stays() {
+    let (desk, pi) = &desk_and_pi().await;
+    let client = &pi.client;
+    let earlier = client.trust(name(FAMILY), ADMINS).await.expect("a check");
+    desk.recreate().await;
+    let owner = [Trusted::Person(desk.client.author())];
+    assert_eq!(outcomes(client, ADMINS).await, [Err(Code::Untrusted); 3]);
+    assert_eq!(outcomes(client, &owner).await, [Err(Code::Untrusted); 3]);
+    // A watcher keeps the check that it made at its start.
+    let refused = earlier.entry(key("config/db")).await.expect_err("refused");
+    assert!(refused.message.starts_with("the owner has recreated"));
+    client.stay(name(FAMILY)).await.expect("stayed");
+    assert_eq!(outcomes(client, ADMINS).await, [Ok(()); 3]);
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_revision_is_judged_by_its_own_writer() {
     let (desk, pi) = &desk_and_pi().await;
     let good = desk.put("config/db", "good").await.revision;

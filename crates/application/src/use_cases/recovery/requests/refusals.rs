@@ -1,18 +1,19 @@
 //! The checks by which other subjects refuse a request after a theft.
 //!
 //! Every request that writes to a topic gets that topic from `resolve_writable`. It must never let anything be written
-//! into a recreated topic, where a thief may read, until the user has chosen to stay there. The other two checks keep
-//! the user from using the old topic after a move.
+//! into a recreated topic, where a thief may read, until the user has chosen to stay there. For as long, a reader
+//! who names trusted writers believes nothing there. The other two checks keep the user from using the old topic after
+//! a move.
 
 use kukuri_domain::{EventId, TopicId, TopicRef};
 use kukuri_protocol::safeguard::Safeguard;
 
 use crate::{
     Failure,
-    catalogue::problems::{MoveProblem, TalkProblem},
+    catalogue::problems::{MoveProblem, TalkProblem, TrustProblem},
     engine::{
         TopicHandle,
-        topic_names::{is_talk_name, notes_name},
+        topic_names::{can_be_recreated, is_talk_name, notes_name},
     },
     use_cases::{
         context::{Running, Stored},
@@ -54,9 +55,9 @@ impl Running {
         let topic = handle.name();
         let id = handle.keys().id;
         // Only ordinary private topics are recreated. The safeguard is always on, except in simulations.
-        let can_be_recreated =
+        let is_ordinary =
             handle.group().is_some() && !is_talk_name(&topic) && !topic.is_of_devices();
-        if !can_be_recreated || !Safeguard::WarnInRecreatedTopics.is_on() {
+        if !is_ordinary || !Safeguard::WarnInRecreatedTopics.is_on() {
             return Ok(());
         }
         // Every write comes through here, so the usual answer is cached: nobody claims that the topic was recreated.
@@ -92,6 +93,21 @@ impl Running {
 }
 
 impl Stored {
+    /// Refuses to vouch for the writers in a topic that its owner has recreated, unless the user has chosen to stay.
+    ///
+    /// The thief signs as the owner there, and can name admins.
+    pub(crate) async fn refuse_trust_in_recreated(&self, topic: &TopicRef) -> Result<(), Failure> {
+        let topic = self.find_readable(topic).await?;
+        if !can_be_recreated(&topic) {
+            return Ok(());
+        }
+        let offers = self.notices().list_offers().await?;
+        if self.find_warning(topic.id, &offers).await?.is_some() {
+            return Err(TrustProblem::UntrustedTopic { topic: topic.name }.into());
+        }
+        Ok(())
+    }
+
     /// Refuses to reply to or change a post that `topic` shows from a topic which it has replaced.
     ///
     /// Nobody runs the replaced topic any more, so the change would reach nobody.
