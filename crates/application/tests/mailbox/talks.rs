@@ -1,6 +1,9 @@
 //! Direct messages of people who seldom or never meet.
 
-use kukuri_application::views::{Hold, Loss, Standing, TalkView, TopicView};
+use kukuri_application::{
+    client::mailbox::Needs,
+    views::{Hold, Loss, Standing, TalkView, TopicView},
+};
 use kukuri_domain::{AuthorId, EventId, TopicRef};
 use rstest::rstest;
 
@@ -44,8 +47,16 @@ async fn first_messages_get_their_dot_in_the_shared_topic() {
     };
     world.sit(&mut oma, ask).await;
     let answer = async |jun: &Person| {
-        jun.say_in(talk(jun, oma.author).await, "in a moment").await;
-        settle().await;
+        let id = jun.say_in(talk(jun, oma.author).await, "in a moment").await;
+        let needs = Needs {
+            has_files: false,
+            requires_receipt: false,
+        };
+        let (topic, _) = show(jun).await;
+        let deposit = jun
+            .client()
+            .wait_for_deposit(&topic, || id, needs, 20 * SECOND);
+        assert!(deposit.await.is_in_mailbox);
         let (topic, talk) = show(jun).await;
         let lines = Vec::from_iter(
             talk.lines

@@ -232,11 +232,13 @@ impl<'a> Sending<'a> {
             self.wait_for_holder(console, sent, &id, state).await;
             read_delivery(*state).await.people.reach == Reach::Everybody
         };
+        let mut is_in_mailbox = false;
         let deposit = async {
             let deposit = client
                 .wait_for_deposit(&view, || id.get(), needs, within)
                 .await;
-            if deposit.is_in_mailbox && has_files {
+            is_in_mailbox = deposit.is_in_mailbox;
+            if is_in_mailbox && has_files {
                 console.remark(&in_the_mailbox());
             }
             if let Some(mailbox) = &deposit.failed {
@@ -248,7 +250,9 @@ impl<'a> Sending<'a> {
             deposit.is_enough
         };
         Box::pin(mailbox::wait_for_both(member, deposit)).await;
-        (id.get(), read_delivery(*state).await)
+        let mut delivery = read_delivery(*state).await;
+        delivery.people.is_in_mailbox |= is_in_mailbox;
+        (id.get(), delivery)
     }
 
     /// Reads the mailbox anew after a write that it may leave out, so that the warning comes from the command that

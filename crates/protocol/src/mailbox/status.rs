@@ -208,8 +208,6 @@ impl Mailboxes {
             if waiting.is_some()
                 && replica.role == Role::Use
                 && !topic.is_stuck()
-                // What is written to a device that waits still travels in another topic.
-                && topic.wanted.as_ref().is_some_and(|it| !it.is_waiting)
                 && !link.clock_differs()
             {
                 status.read.insert(url.clone());
@@ -233,6 +231,8 @@ impl Mailboxes {
     /// be left that are no post or removal and have to wait for the budget. A relay that has failed is not
     /// waited for, unless it is being dialled early and no other one works.
     pub fn is_settled(&self, topic: Option<TopicId>, now: Now) -> bool {
+        // The messages of a direct message that is not open yet travel in other topics.
+        let topic = topic.filter(|id| !self.topics.get(id).is_some_and(Topic::is_waiting));
         let mut topics = self
             .topics
             .iter()

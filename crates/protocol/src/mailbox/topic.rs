@@ -142,6 +142,11 @@ impl Topic {
         self.replicas.get(url)
     }
 
+    /// Whether this device waits to be let in.
+    pub(super) fn is_waiting(&self) -> bool {
+        self.wanted.as_ref().is_some_and(|it| it.is_waiting)
+    }
+
     pub(super) fn is_over(&self) -> bool {
         self.replicas.is_empty() && self.job.is_none()
     }

@@ -50,7 +50,7 @@ pub struct Needs {
 pub struct Deposit {
     /// Whether the mailbox will deliver the event, so that the command may stop waiting for a member.
     pub is_enough: bool,
-    /// Whether the event is in the mailbox of its own topic.
+    /// Whether the event is in a mailbox.
     pub is_in_mailbox: bool,
     /// The view of that mailbox, if some member has not confirmed the event and so depends on it. The command shows
     /// this mailbox's warnings.
@@ -79,6 +79,10 @@ impl Client {
             // If the talk has a `hold`, some of its messages stay on this device, for example because a thief could
             // decrypt them. They are then in no mailbox. If the user has left the topic meanwhile, `talk` is `None`.
             let talk = self.topic(&topic).await.ok().and_then(|it| it.talk);
+            // Until this device is let in, its messages are `lines` and have no receipts.
+            let lines = talk.iter().flat_map(|it| &it.lines);
+            let own = Vec::from_iter(lines.filter(|line| line.author.pubkey == self.author()));
+            deposit.is_in_mailbox = !own.is_empty() && own.iter().all(|line| line.is_in_mailbox);
             deposit.is_enough &= may_be_enough && talk.is_some_and(|it| it.hold.is_none());
             return deposit;
         }
