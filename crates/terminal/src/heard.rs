@@ -109,8 +109,8 @@ impl Heard {
                 "メールボックスに入りました。使っているメンバーには、次の起動時に届きます"
             ),
             Self::LeftToMailbox => say!(
-                "no member has confirmed it yet, but they may get it from the mailbox; to be sure, keep your node running: kukuri up",
-                "メンバーからの確認はまだありませんが、メールボックス経由で届く場合があります。確実に伝えるには、ノードを動かし続けてください: kukuri up"
+                "no member has confirmed it yet, and it may not be in the mailbox; to be sure, keep your node running: kukuri up",
+                "メンバーからの確認はまだなく、メールボックスにも入っていない可能性があります。確実に伝えるには、ノードを動かし続けてください: kukuri up"
             ),
             Self::NotYet => {
                 say!(
@@ -208,7 +208,7 @@ mod tests {
             (
                 Heard::NotYet.after_leave(true),
                 Some(false),
-                "to be sure, keep your node running: kukuri up",
+                "it may not be in the mailbox; to be sure, keep your node running: kukuri up",
             ),
             (Heard::NobodyToTell, None, "done"),
             (Heard::Unknown, None, "done"),

@@ -26,7 +26,7 @@ export const keysEn = {
       `${name} (${key}) was a member when you reported the theft, and is out now. The thief may have removed them. Invite them unless you wanted them out.`,
     joined: (name: string) => `${name} has joined, and needs these words to move:`,
     doubtful:
-      "These values have changed since you reported the theft, perhaps by the thief, and that change is not in the new topic. A member’s own change comes when they move.",
+      "Changes to these values reached this device after you reported the theft. They may be the thief’s, and are not in the new topic. A member’s own change comes when they move.",
     showOld: "Show the old values",
     complete: "Recreated. It waits for nobody, and the old topic has stopped.",
     nobodyKnown:

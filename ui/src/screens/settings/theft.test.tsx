@@ -188,6 +188,7 @@ it("recreating makes the invites, but none for a newcomer or for somebody who is
   checklist.getByRole("button", { name: /^Make an invite for .L/ });
   checklist.getByText(/did not know .* when you reported the theft/);
   expect(checklist.getByText(/has joined/).nextElementSibling).toHaveTextContent(WORDS);
+  checklist.getByText(/reached this device after you reported the theft/);
   checklist.getByTitle("door");
   checklist.getByText(/みなと.* is out now/);
   await press(/^Make an invite for .みなと/);

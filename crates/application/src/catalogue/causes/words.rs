@@ -484,8 +484,8 @@ impl Cause {
                 "トピックの名前を一字ずつ比べ、次に時計を比べてください"
             ),
             Cause::AllOff => words!(
-                "switch one on, such as discovery.mdns.enabled, or name peers in network.peers",
-                "discovery.mdns.enabled などを有効にするか、network.peers に相手を書いてください"
+                "switch one on, such as discovery.mdns.enabled, or name peers in network.peers; a new machine with a shared secret needs the DHT, mDNS or an invite",
+                "discovery.mdns.enabled などを有効にするか、network.peers に相手を書いてください。共有シークレットで新しく参加するマシンには、DHT、mDNS、招待のどれかが必要です"
             ),
             Cause::CheckHangs => words!(
                 "try again; if the same check hangs again, look at the disk or the name server that it needs",

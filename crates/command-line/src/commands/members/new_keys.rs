@@ -160,8 +160,8 @@ fn joined(member: &JoinedView) -> String {
 fn doubtful_entries(old: &TopicName, keys: &[EntryKey]) -> String {
     let keys = Vec::from_iter(keys.iter().map(|key| text::one_line(key.as_str())));
     say!(
-        "These values have changed since you reported the theft, perhaps by the thief, and that change is not in the new topic. A member's own change comes when they move: {keys}\nTo see it: kukuri kv history {old} KEY",
-        "次の値は盗難の報告より後に変更されています。盗んだ人の変更かもしれないため、新しいトピックには引き継いでいません。メンバー本人による変更は、その人が移動すると届きます: {keys}\n確かめるには: kukuri kv history {old} KEY",
+        "Changes to these values reached this device after you reported the theft. They may be the thief's, and are not in the new topic. A member's own change comes when they move: {keys}\nTo see it: kukuri kv history {old} KEY",
+        "次の値への変更は、盗難の報告より後にこのデバイスに届きました。盗んだ人の変更かもしれないため、新しいトピックには引き継いでいません。メンバー本人による変更は、その人が移動すると届きます: {keys}\n確かめるには: kukuri kv history {old} KEY",
         keys = keys.join(", "),
         old = argument(old)
     )
