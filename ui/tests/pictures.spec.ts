@@ -798,3 +798,12 @@ for (const picture of PICTURES) {
     expect(await violationsOn(page)).toEqual([]);
   });
 }
+
+test("all five safety words are in sight at a phone's width", async ({ page }) => {
+  await page.setViewportSize(WIDE);
+  await open(page, "private");
+  await checkInvite(page);
+  await page.setViewportSize({ width: 360, height: 780 });
+  const words = page.locator(".dialog .safety-words");
+  await expect.poll(() => words.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
+});

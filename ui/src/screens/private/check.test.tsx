@@ -19,7 +19,7 @@ it.each([
   [
     null,
     "kukuri1abc",
-    "The invite gives no name. To check who sent it, compare the five words below with them by voice. The sender’s account has this public key:",
+    "The invite gives no name. To check who sent it, call the sender and compare the five words below. The sender’s account has this public key:",
   ],
 ])("has the topic's spelling, and names the sender: %#", (name, ticket, sentence) => {
   const { world } = freshMock({ hasPrivate: true });
