@@ -147,6 +147,30 @@ async fn a_talk_has_no_dots_if_the_other_person_has_stopped_waiting(
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_waiting_device_that_nobody_may_let_in_erases_its_head() {
+    let world = World::default();
+    let [mut ken, mut oma] = world.family_using(&[ONE]).await;
+    let ask = async |ken: &Person| talk(ken, oma.author).await;
+    world.sit(&mut ken, ask).await;
+    let answer = async |oma: &Person| talk(oma, ken.author).await;
+    world.sit(&mut oma, answer).await;
+    let write = async |ken: &Person| ken.say_in(&show(ken).await.0.named(), "lunch?").await;
+    let post = world.sit(&mut ken, write).await;
+    let has_dot = async |ken: &Person| {
+        let (topic, _) = show(ken).await;
+        ken.delivery_in(&topic.named(), post).await.is_in_mailbox
+    };
+    assert!(world.sit(&mut ken, has_dot).await);
+
+    // Without a shared topic, her device no longer knows Ken's, and reads none of his parcels.
+    world.start_without_relays(&mut oma).await;
+    oma.client().leave(home()).await.expect("left");
+    oma.stop().await;
+    assert!(!world.sit(&mut oma, is_open).await);
+    assert!(!world.sit(&mut ken, has_dot).await);
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_post_with_a_dot_arrives_although_the_admission_has_left_the_shared_mailbox() {
     let world = World::default();
     let [mut ken, mut oma] = world.family_using(&[ONE]).await;
