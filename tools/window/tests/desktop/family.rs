@@ -234,7 +234,8 @@ async fn evening(mika: &Window, ken: &Window, at_ken: &KensDesktop<'_>) -> anyho
     press(mika, ".dialog textarea").await?;
     type_keys(mika, "are you there?").await?;
     press(mika, ".dialog-foot .button-main").await?;
-    let request = at_ken.notice("メッセージリクエスト").await?;
+    // The request has a notice of its own only if it arrives before the message.
+    let request = at_ken.notice("are you there?").await?;
     ensure!(request.summary == "Mika", "{request:?}");
     at_ken.desktop.click(&request).await?;
     at_ken.is_shown(ken, true).await?;
