@@ -3,6 +3,8 @@
 //! Owns each step that the two take in their windows. Run with `cargo xtask test desktop`.
 
 use anyhow::{Context as _, ensure};
+use kukuri_application::testing::deadline;
+use kukuri_harness::node::eventually;
 use kukuri_infra_iroh::testnet::PrivateDht;
 use kukuri_window_harness::window::{AppProfile, Screen, Window};
 
@@ -142,6 +144,11 @@ async fn fill(window: &Window, label: &str, text: &str) -> anyhow::Result<()> {
 
 /// The safety words on the screen, without their Japanese readings.
 async fn words(window: &Window) -> anyhow::Result<String> {
-    let text = window.find(".safety-words").await?.text().await?;
+    // An element has no text for WebDriver until it is in sight.
+    let text = eventually(deadline(), async || {
+        let text = window.find(".safety-words").await?.text().await?;
+        Ok(Some(text).filter(|text| !text.is_empty()))
+    });
+    let text = text.await?;
     Ok(text.chars().filter(char::is_ascii_lowercase).collect())
 }
