@@ -69,6 +69,23 @@ async fn first_messages_get_their_dot_in_the_shared_topic() {
     world.sit(&mut jun, answer).await;
 }
 
+/// One person asks for a talk, and the other accepts, while they are never online together. Nobody writes.
+async fn ask_and_accept(world: &World, asker: &mut Person, asked: &mut Person) {
+    let ask = async |asker: &Person| talk(asker, asked.author).await;
+    world.sit(asker, ask).await;
+    let accept = async |asked: &Person| talk(asked, asker.author).await;
+    world.sit(asked, accept).await;
+}
+
+/// The same with a first message of each. Returns that of the asker.
+async fn ask_and_answer(world: &World, asker: &mut Person, asked: &mut Person) -> EventId {
+    let ask = async |asker: &Person| asker.say_in(talk(asker, asked.author).await, "hello").await;
+    let first = world.sit(asker, ask).await;
+    let answer = async |asked: &Person| asked.say_in(talk(asked, asker.author).await, "hi").await;
+    world.sit(asked, answer).await;
+    first
+}
+
 /// Whether the mailbox of the only talk misses somebody, how many messages it lacks, and the dot of each of `posts`.
 async fn show_marks(person: &Person, posts: [EventId; 2]) -> (bool, usize, [bool; 2]) {
     let (topic, _) = show(person).await;
@@ -85,10 +102,7 @@ async fn show_marks(person: &Person, posts: [EventId; 2]) -> (bool, usize, [bool
 async fn an_answered_talk_has_its_dots_before_the_other_person_is_back() {
     let world = World::default();
     let [mut ken, mut oma] = world.family_using(&[ONE]).await;
-    let ask = async |ken: &Person| ken.say_in(talk(ken, oma.author).await, "hello").await;
-    let first = world.sit(&mut ken, ask).await;
-    let answer = async |oma: &Person| oma.say_in(talk(oma, ken.author).await, "hi").await;
-    world.sit(&mut oma, answer).await;
+    let first = ask_and_answer(&world, &mut ken, &mut oma).await;
     world.sit(&mut ken, show).await;
 
     // Ken's node has admitted Oma. She does not know that yet.
@@ -119,10 +133,7 @@ async fn a_talk_has_no_dots_if_the_other_person_has_stopped_waiting(
 ) {
     let world = World::default();
     let [mut ken, mut oma] = world.family_using(&[ONE]).await;
-    let ask = async |ken: &Person| ken.say_in(talk(ken, oma.author).await, "hello").await;
-    let first = world.sit(&mut ken, ask).await;
-    let answer = async |oma: &Person| oma.say_in(talk(oma, ken.author).await, "hi").await;
-    world.sit(&mut oma, answer).await;
+    let first = ask_and_answer(&world, &mut ken, &mut oma).await;
     let stop_waiting = async |oma: &Person| {
         let (client, topic) = (oma.client(), show(oma).await.0.named());
         match thought {
@@ -150,10 +161,7 @@ async fn a_talk_has_no_dots_if_the_other_person_has_stopped_waiting(
 async fn a_waiting_device_that_nobody_may_let_in_erases_its_head() {
     let world = World::default();
     let [mut ken, mut oma] = world.family_using(&[ONE]).await;
-    let ask = async |ken: &Person| talk(ken, oma.author).await;
-    world.sit(&mut ken, ask).await;
-    let answer = async |oma: &Person| talk(oma, ken.author).await;
-    world.sit(&mut oma, answer).await;
+    ask_and_accept(&world, &mut ken, &mut oma).await;
     let write = async |ken: &Person| ken.say_in(&show(ken).await.0.named(), "lunch?").await;
     let post = world.sit(&mut ken, write).await;
     let has_dot = async |ken: &Person| {
@@ -174,10 +182,7 @@ async fn a_waiting_device_that_nobody_may_let_in_erases_its_head() {
 async fn a_post_with_a_dot_arrives_although_the_admission_has_left_the_shared_mailbox() {
     let world = World::default();
     let [mut ken, mut oma] = world.family_using(&[ONE]).await;
-    let ask = async |ken: &Person| talk(ken, oma.author).await;
-    world.sit(&mut ken, ask).await;
-    let answer = async |oma: &Person| talk(oma, ken.author).await;
-    world.sit(&mut oma, answer).await;
+    ask_and_accept(&world, &mut ken, &mut oma).await;
 
     world.start(&mut ken).await;
     settle().await;
