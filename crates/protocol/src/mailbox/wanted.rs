@@ -30,7 +30,8 @@ pub(super) const LIFE_MS_MAX: u64 = PARCEL_LIFE_MS + DAY_MS;
 pub enum Pause {
     /// The topic warns of a lost device, which could open them. Statements still go in.
     LostDevice,
-    /// This device came from a backup, or by an owner key or a shared secret, and has not yet compared logs with a member.
+    /// This device came from a backup, or by an owner key or a shared secret, and has not yet compared logs with a
+    /// member.
     Restored,
     /// The topic has more than 32 devices.
     TooManyDevices,
