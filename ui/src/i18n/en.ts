@@ -455,7 +455,8 @@ export const en = {
     };
     return `${claim}; ${effects[effect]}`;
   },
-  clockUnknown: "This device follows no time server, so its clock may be wrong.",
+  clockUnknown:
+    "This device follows no time server. If its clock is ahead, members refuse your messages. Switch on network time in the system’s settings.",
   noNetworkSince: (time: string) => `No network since ${time}. You can read and write.`,
   why: "Why?",
   attached: (pid: number) =>

@@ -427,7 +427,8 @@ export const ja: Text = {
     };
     return `${claim}。${effects[effect]}`;
   },
-  clockUnknown: "このデバイスは時刻サーバーに合わせていないため、時計がずれているかもしれません。",
+  clockUnknown:
+    "このデバイスは時刻サーバーに合わせていません。時計が進んでいると、メッセージを受け取ってもらえません。システムの設定で、ネットワーク時刻を有効にしてください。",
   noNetworkSince: (time) => `${time} からオフラインです。読み書きはできます。`,
   why: "理由を見る",
   attached: (pid) =>

@@ -20,6 +20,8 @@ const NOW_AND_THEN: Duration = Duration::from_secs(30);
 pub(super) struct ClockWatch {
     due: Instant,
     said: Option<String>,
+    /// Whether a member has told its time since the chat began.
+    was_compared: bool,
 }
 
 impl ClockWatch {
@@ -27,6 +29,7 @@ impl ClockWatch {
         Self {
             due: Instant::now() + NOW_AND_THEN,
             said: None,
+            was_compared: false,
         }
     }
 
@@ -42,7 +45,9 @@ impl ClockWatch {
     /// What there is to say that was not said last.
     pub(super) fn news(&mut self, view: &ClockView) -> Option<String> {
         self.due = Instant::now() + NOW_AND_THEN;
-        let said = render::clock(view);
+        self.was_compared |= view.members > 0;
+        // The clock does not become doubtful again just because the last member has left.
+        let said = render::clock(view).filter(|_| view.members > 0 || !self.was_compared);
         let is_news = said != self.said;
         self.said.clone_from(&said);
         said.filter(|_| is_news)
@@ -63,5 +68,14 @@ mod tests {
         assert_eq!(watch.news(&wrong), None);
         assert_eq!(watch.news(&right), None);
         assert!(watch.news(&wrong).is_some());
+    }
+
+    #[tokio::test]
+    async fn a_missing_time_server_is_not_mentioned_again_when_a_member_leaves() {
+        let mut watch = ClockWatch::new();
+        let alone = ClockView::of(Vec::new(), Some(false));
+        assert!(watch.news(&alone).is_some());
+        assert_eq!(watch.news(&ClockView::of(vec![0], Some(false))), None);
+        assert_eq!(watch.news(&alone), None);
     }
 }

@@ -18,8 +18,8 @@ pub fn clock(view: &ClockView) -> Option<String> {
         let is_unknown = view.members == 0 && view.is_synchronised == Some(false);
         return is_unknown.then(|| {
             say!(
-                "the system does not know whether its clock is right: it follows no time server",
-                "システムの時計は時刻サーバーに合わせていないため、正しいかどうか分かりません"
+                "this device follows no time server; if its clock is ahead, members refuse your messages, so switch on network time",
+                "このデバイスは時刻サーバーに合わせていません。時計が進んでいるとメッセージを受け取ってもらえないため、ネットワーク時刻を有効にしてください"
             )
         });
     };
@@ -162,7 +162,8 @@ mod tests {
             (
                 &[],
                 Some(false),
-                "the system does not know whether its clock is right: it follows no time server",
+                "this device follows no time server; if its clock is ahead, members refuse your messages, \
+                 so switch on network time",
             ),
         ] {
             assert_eq!(said(clocks, is_synchronised).as_deref(), Some(expected));
