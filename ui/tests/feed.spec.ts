@@ -1,5 +1,5 @@
 // Where the timeline stands while posts come in, are written and turn out high, in a real browser.
-import { expect, test } from "@playwright/test";
+import { expect, test, type Page } from "@playwright/test";
 import type { Mock } from "../src/ipc/mock";
 import { NOW, open } from "./scene";
 
@@ -204,31 +204,43 @@ test("the list of topics follows the chosen one", async ({ page }) => {
   await expect(last).toBeInViewport({ ratio: 0.9 });
 });
 
-test("a toast keeps clear of the composer at each size, and above a dialog", async ({ page }) => {
-  await open(page, "");
-  await page.locator(".timeline textarea").fill("a line\n".repeat(30));
+/** Lets a bookmark fail. The toast of an error stays until it is closed. */
+async function showToast(page: Page): Promise<void> {
   await page.evaluate(() => {
     (window as unknown as { mock: Mock }).mock.failNext("bookmark.add", "disk_full");
   });
   await page.locator("article").last().click({ button: "right" });
   await page.getByRole("menuitem", { name: "More" }).click();
   await page.getByRole("menuitem", { name: /bookmark/i }).click();
-  const covers = async () => {
-    const [a, b] = await Promise.all(
-      [".toast", ".composer"].map((part) => page.locator(part).boundingBox()),
-    );
-    if (!a || !b) return null;
-    return (
-      a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
-    );
-  };
+}
+
+/** Null while either of them is not shown. */
+async function doesToastCover(page: Page, selector: string): Promise<boolean | null> {
+  const [a, b] = await Promise.all(
+    [".toast", selector].map((part) => page.locator(part).boundingBox()),
+  );
+  if (!a || !b) return null;
+  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+}
+
+test("a toast keeps clear of the reminders", async ({ page }) => {
+  await open(page, "family&album&full");
+  await page.locator(".reminder").first().waitFor();
+  await showToast(page);
+  await expect.poll(() => doesToastCover(page, ".reminders")).toBe(false);
+});
+
+test("a toast keeps clear of the composer at each size, and above a dialog", async ({ page }) => {
+  await open(page, "");
+  await page.locator(".timeline textarea").fill("a line\n".repeat(30));
+  await showToast(page);
   for (const [width, height] of [
     [1280, 800],
     [960, 640],
     [720, 520],
   ] as const) {
     await page.setViewportSize({ width, height });
-    await expect.poll(covers).toBe(false);
+    await expect.poll(() => doesToastCover(page, ".composer")).toBe(false);
   }
   // A click reaches it only if it lies above the veil of a dialog.
   await page.keyboard.press("Control+n");

@@ -22,13 +22,17 @@ export function Toasts() {
   const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     if (toasts.length === 0) return;
+    const reminders = document.querySelector<HTMLElement>(".reminders");
     const reposition = () => {
       const ends = [...document.querySelectorAll(HEADERS)].map(
         (one) => one.getBoundingClientRect().bottom,
       );
       box.current?.style.setProperty("--header-end", `${String(Math.max(0, ...ends))}px`);
+      box.current?.style.setProperty("--reminders", `${String(reminders?.offsetHeight ?? 0)}px`);
     };
     reposition();
+    const observer = new ResizeObserver(reposition);
+    if (reminders !== null) observer.observe(reminders);
     let frame = 0;
     const onChange = () => {
       for (const toast of toasts) if (!toast.lasts()) useToasts.getState().close(toast.id);
@@ -42,6 +46,7 @@ export function Toasts() {
     ];
     return () => {
       cancelAnimationFrame(frame);
+      observer.disconnect();
       for (const stop of stops) stop();
     };
   }, [toasts]);
