@@ -13,7 +13,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use anyhow::{Context as _, bail, ensure};
+use anyhow::{Context as _, anyhow, bail, ensure};
 use fantoccini::{Client, ClientBuilder, Locator, elements::Element};
 use kukuri_application::testing::deadline;
 use kukuri_harness::program::write_cheap_keys;
@@ -406,11 +406,9 @@ impl Window {
     /// # Errors
     /// When it does not come or cannot be clicked.
     pub async fn click(&self, name: &str) -> anyhow::Result<()> {
-        let found = self.named(name).await?;
-        found
-            .click()
-            .await
-            .with_context(|| format!("clicking {name}"))
+        let clicked = self.named(name).await?.click().await;
+        // WebKit sends no message, so only the debug form says that something covers the control.
+        clicked.map_err(|error| anyhow!("clicking {name}: {error:?}"))
     }
 
     /// Types into a control, in place of what stands there.
