@@ -622,6 +622,7 @@ pub const GROUPS: &[Group] = &[
             GNOME_KEYRING,
             VENV,
             NOSTR_RELAYS,
+            NGINX,
         ],
         stage: Stage::Release,
         check: Check::Alone(release::long_lab),

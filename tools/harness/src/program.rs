@@ -520,7 +520,8 @@ impl Served {
             }
             // The sockets of its namespace.
             for table in ["tcp", "tcp6"] {
-                let table = fs::read_to_string(format!("/proc/{id}/net/{table}"))?;
+                let table = fs::read_to_string(format!("/proc/{id}/net/{table}"))
+                    .context("the server has ended; is it installed?")?;
                 if table.lines().any(is_it) {
                     return Ok(());
                 }

@@ -51,7 +51,7 @@ Examples:
   cargo xtask lab all
 
 It needs root, iproute2, iptables, openssl, tinyproxy, and python3 with libtorrent; `cargo xtask doctor` looks for them.
-The mailbox scenarios, `bystanders` and `versions` need the relays that `cargo xtask ci mailbox` installs.
+The mailbox scenarios, `bystanders` and `versions` need the relays and the nginx that `cargo xtask ci mailbox` installs.
 Ctrl-C ends it and removes everything.";
 
 /// Runs kukuri on machines of its own: behind routers, with loss, cut apart, with something broken.
