@@ -91,7 +91,7 @@ export const privateEn = {
     compare: (digits: string) =>
       `Check that the other machines show ${digits} for this topic too. If they do not, the name or the secret is mistyped: leave the topic and join again.`,
     change:
-      "The thief may have the shared secret, so change it. On every machine, leave the topic and join with a new one.",
+      "The thief may have the shared secret, so change it. He can reach each machine until it has moved, and kukuri cannot check the others. On every machine, leave the topic and join with a new secret.",
     canReturn: (name: string) =>
       `${name} can come back at any time with the shared secret. To shut a machine out, make the others leave and join with a new secret.`,
   },

@@ -365,8 +365,8 @@ fn cure(line: &ChecklistLine) -> String {
     }
     match line.cure {
         Cure::FoundAnew if line.has_shared_secret => say!(
-            "the thief may have the shared secret, so change it. On every machine, leave the topic and join with a new one: kukuri topic join {topic} --secret-file FILE",
-            "共有シークレットを盗まれたおそれがあるため、変更が必要です。すべてのマシンで退出し、新しいシークレットで参加し直してください: kukuri topic join {topic} --secret-file FILE",
+            "the thief may have the shared secret, so change it. He can reach each machine until it has moved, and kukuri cannot check the others. On every machine, leave the topic and join with a new secret: kukuri topic join {topic} --secret-file FILE",
+            "共有シークレットを盗まれたおそれがあるため、変更が必要です。移り終えていないマシンには盗んだ人の手が届きますが、ほかのマシンのことは kukuri には確かめられません。すべてのマシンで退出し、新しいシークレットで参加し直してください: kukuri topic join {topic} --secret-file FILE",
             topic = topic
         ),
         Cure::TalkAnew { with } => say!(
