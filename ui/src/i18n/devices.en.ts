@@ -354,6 +354,8 @@ export const devicesEn = {
       posts === 1 ? "1 message" : `${grouped(posts)} messages`,
     ].join(", ") + `. Made ${age === 0 ? "today" : `${days(age)} ago`}.`,
   newest: (file: string) => `The newest backup that opens: ${file}`,
+  lacksLater:
+    "The backup lacks any topic or direct message that you began later. Join it again, or write to that person again.",
   noneGone: "None, I still have them all",
   sayWhich: "Tick the devices that are gone, or “None”.",
   whichGone: "Which of your devices are gone?",

@@ -348,6 +348,8 @@ export const devicesJa: typeof devicesEn = {
       age === 0 ? "今日作成" : `${grouped(age)} 日前に作成`,
     ].join("・"),
   newest: (file) => `開ける最新のバックアップ：${file}`,
+  lacksLater:
+    "バックアップのあとに始めたトピックやダイレクトメッセージは入っていません。参加し直すか、その人にもう一度メッセージを送ってください。",
   noneGone: "なし（すべて手元にある）",
   sayWhich: "手元にないデバイスか、「なし」を選んでください。",
   whichGone: "手元にないデバイスはどれですか？",

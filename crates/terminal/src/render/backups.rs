@@ -347,6 +347,10 @@ impl<Tz: TimeZone> Render<Tz> {
         if !restored.topics.is_empty() {
             lines.push(belongs_to(&restored.topics));
         }
+        lines.push(say!(
+            "the backup lacks any topic or direct message that you began later; join it again, or ask again: kukuri talk PERSON",
+            "バックアップのあとに始めたトピックやダイレクトメッセージは入っていません。参加し直すか、もう一度リクエストしてください: kukuri talk PERSON"
+        ));
         if !restored.closed.is_empty() {
             lines.push(say!(
                 "the backup cannot open {topics}. Pair this device with a full one of yours (kukuri device add), or ask an admin for an invite",

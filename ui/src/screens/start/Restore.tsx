@@ -111,6 +111,7 @@ export function Restore({ handle }: { handle: Ref<WayHandle> }) {
           </fieldset>
         )}
         {lost.length === 0 ? null : <LossQuestions loss={loss} onChange={setLoss} />}
+        <p className="help">{t.devices.lacksLater}</p>
         <p className="help">{t.devices.auto.afterRestore}</p>
         <div className="device-buttons">
           <Button look="main" aria-busy={isBusy} onClick={use}>
