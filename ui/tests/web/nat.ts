@@ -13,6 +13,9 @@ import { freePort } from "./processes";
 /** The servers' address. A node sends no push message to a range for documentation, so this is a retired one. */
 const SERVERS = "192.88.99.1";
 
+/** The group of the links to the routers, by which they are removed together. */
+const LINES = 1;
+
 export type Machine = {
   /** The path of a script that runs a program on this machine. */
   program: (path: string) => string;
@@ -68,7 +71,7 @@ export class Internet {
   async addMachine(n: number): Promise<Machine> {
     const [router, machine] = [await this.addNamespace(), await this.addNamespace()];
     const wan = (host: number) => `203.0.113.${16 * n + host}`;
-    this.run(`ip link add line${n} type veth peer name wan netns ${router}
+    this.run(`ip link add line${n} group ${LINES} type veth peer name wan netns ${router}
       ip address add ${wan(1)}/28 dev line${n}
       ip link set line${n} up`);
     const dial = (host: number) => `ip address flush dev wan
@@ -84,11 +87,15 @@ export class Internet {
       iptables -t nat -A POSTROUTING -o wan -j MASQUERADE`,
       router,
     );
+    // Chromium drops its requests when the network changes. So the link must be up before it starts, and must get no
+    // IPv6 address, which would become valid a second later.
     this.run(
       `ip link set lo up
+      ip link set eth0 addrgenmode none
       ip address add 192.168.1.2/24 dev eth0
       ip link set eth0 up
-      ip route add default via 192.168.1.1`,
+      ip route add default via 192.168.1.1
+      timeout 10 sh -c 'until ip link show eth0 | grep -q "state UP"; do sleep 0.05; done'`,
       machine,
     );
     return {
@@ -103,7 +110,11 @@ export class Internet {
     };
   }
 
+  /** Leaves the namespace empty, so that a failed test can be repeated in it. */
   remove(): void {
+    this.run(`ip link delete group ${LINES}
+      ip address flush dev lo
+      ip link set lo down`);
     for (const server of this.servers) server.close();
     for (const holder of this.holders) holder.kill();
     rmSync(this.folder, { recursive: true });
