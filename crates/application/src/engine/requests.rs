@@ -238,8 +238,6 @@ fn judge(
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeSet;
-
     use super::*;
 
     const NOW: UnixMs = UnixMs(1_800_000_000_000);
@@ -307,13 +305,7 @@ mod tests {
         assert_eq!(judge(&kept, &invite(2, 2), NOW), Verdict::Keep);
 
         // With a talk, the no hides only the repeats of that request.
-        let talks = [Talk {
-            topic: TopicId([9; 32]),
-            person: family.by,
-            asked_at: None,
-            moved_from: None,
-            lost: BTreeSet::new(),
-        }];
+        let talks = [Talk::new(TopicId([9; 32]), family.by)];
         let repeat = ReceivedRequest {
             id: EventId([3; 32]),
             ..invite(1, 1)
@@ -354,11 +346,8 @@ mod tests {
         );
 
         let talks = [Talk {
-            topic: TopicId([9; 32]),
-            person: renewal.by,
             asked_at: Some(day(20)),
-            moved_from: None,
-            lost: BTreeSet::new(),
+            ..Talk::new(TopicId([9; 32]), renewal.by)
         }];
         for answer in [no, Answer::Accepted] {
             assert_eq!(
@@ -419,13 +408,7 @@ mod tests {
         };
         let received = [invite(1, 1), newer, invite(3, 3)];
         let newest = |talks: &[Talk], now| newest_request(&received, talks, by, now);
-        let earlier = [Talk {
-            topic: TopicId([9; 32]),
-            person: by,
-            asked_at: None,
-            moved_from: None,
-            lost: BTreeSet::new(),
-        }];
+        let earlier = [Talk::new(TopicId([9; 32]), by)];
         assert_eq!(newest(&[], NOW), Some(&received[1]));
         assert_eq!(newest(&earlier, NOW), Some(&received[0]));
         assert_eq!(newest(&[], received[1].until), None);

@@ -43,6 +43,10 @@ pub(crate) struct Talk {
     /// The devices that the other person has removed from another topic, but that are still in this one.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub(crate) lost: BTreeSet<PeerId>,
+    /// The other person's devices that the accepted request names. They stand in for the members until this device is
+    /// let in.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) inviters: BTreeSet<PeerId>,
 }
 
 impl Talk {
@@ -53,6 +57,7 @@ impl Talk {
             asked_at: None,
             moved_from: None,
             lost: BTreeSet::new(),
+            inviters: BTreeSet::new(),
         }
     }
 }

@@ -68,7 +68,7 @@ use crate::{
         Engine, Ports, TopicHandle, is_on_loopback,
         local::LocalEntries,
         requests::{Answer, DAY_MS, ReceivedRequest, all_received, newest_request},
-        talks::{Talk, all_talks},
+        talks::{Talk, all_talks, find_talk},
         topic_names::{Naming, notes_name},
     },
     use_cases::{files::Library, recovery::Recovery},
@@ -147,7 +147,7 @@ impl Talks {
             }
         }
         match joined.split_first() {
-            Some((current, others)) if current.phase != Phase::Over => {
+            Some((current, others)) if !current.is_over() => {
                 self.go_on(current, others, through_public).await?;
                 Ok(current.topic.clone())
             }
@@ -248,9 +248,8 @@ impl Talks {
                 self.record_request(&current.talk).await
             }
             Phase::Live => {
-                let is_replaced = |other: &&JoinedTalk| {
-                    other.phase == Phase::Over || other.age_rank() < current.age_rank()
-                };
+                let is_replaced =
+                    |other: &&JoinedTalk| other.is_over() || other.age_rank() < current.age_rank();
                 let replaced: Vec<TopicId> = others
                     .iter()
                     .filter(is_replaced)
@@ -311,16 +310,17 @@ impl Talks {
         let mut others = self.joined_with(person).await?;
         others.retain(|other| other.talk.topic != id);
         // Record the talk first, so that a failure leaves no topic that is not known as a talk.
-        let talks = all_talks(self.ports.store.as_ref()).await?;
-        if talks.iter().all(|talk| talk.topic != id) {
+        let known = find_talk(self.ports.store.as_ref(), id).await?;
+        let mut talk = known.unwrap_or_else(|| {
             // The other person never saw what the user wrote in an unanswered talk, so those posts move here.
             let unread = others.iter().find(|other| other.phase == Phase::Unanswered);
-            let talk = Talk {
+            Talk {
                 moved_from: unread.map(|other| other.talk.topic),
                 ..Talk::new(id, person)
-            };
-            self.local().store_talk(&talk).await?;
-        }
+            }
+        });
+        talk.inviters = ticket.peers.iter().map(|it| it.peer).collect();
+        self.local().store_talk(&talk).await?;
         let others = others.into_iter().map(|other| other.talk.topic).collect();
         self.leave_all(others).await?;
         // An earlier try may have joined it and then failed to record the answer.
@@ -333,6 +333,7 @@ impl Talks {
             }
         };
         self.local().answer(request, Answer::Accepted).await?;
+        self.record_lost_devices().await?;
         Ok(topic)
     }
 

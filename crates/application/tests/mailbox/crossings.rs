@@ -9,10 +9,6 @@ use rstest::rstest;
 
 use crate::support::*;
 
-const WIPED: Loss = Loss {
-    is_wiped: true,
-    had_owner_keys: false,
-};
 const STOLEN: Loss = Loss {
     is_wiped: false,
     had_owner_keys: false,

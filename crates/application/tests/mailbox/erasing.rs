@@ -5,23 +5,12 @@ use kukuri_application::{
     views::Loss,
 };
 use kukuri_domain::{EntryValue, EventId, FileId, TopicName};
-use tokio::time::sleep;
 
 use crate::support::*;
 
 const YEAR_MS: i64 = 365 * DAY_MS;
 
-async fn pass_minutes(minutes: u32) {
-    sleep(minutes * 60 * SECOND).await;
-}
-
 impl Person {
-    /// Whether any stored event has this text, shown or not.
-    fn stores(&self, text: &str) -> bool {
-        let events = self.profile.store().all_events();
-        events.iter().any(|event| event.to_json().contains(text))
-    }
-
     async fn set_draft(&self, text: &str) {
         let saved = self.client().set_draft(home(), None, text).await;
         saved.expect("saved");

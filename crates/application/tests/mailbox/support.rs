@@ -33,9 +33,19 @@ pub const DAY_MS: i64 = 24 * 60 * 60_000;
 pub const ONE: &str = "wss://one.example";
 pub const TWO: &str = "wss://two.example";
 
+/// The loss of a device that nobody can get into.
+pub const WIPED: Loss = Loss {
+    is_wiped: true,
+    had_owner_keys: false,
+};
+
 /// Lets the nodes do all that they do by themselves within half a minute.
 pub async fn settle() {
     sleep(30 * SECOND).await;
+}
+
+pub async fn pass_minutes(minutes: u32) {
+    sleep(minutes * 60 * SECOND).await;
 }
 
 /// Lets days pass. No node should run, because it would be busy all the time.
@@ -264,6 +274,12 @@ pub async fn switch_on(all: &[Person], relays: &[&str]) {
 }
 
 impl Person {
+    /// Whether any stored event has this text, shown or not.
+    pub fn stores(&self, text: &str) -> bool {
+        let events = self.profile.store().all_events();
+        events.iter().any(|event| event.to_json().contains(text))
+    }
+
     pub fn client(&self) -> &Client {
         &self.node.as_ref().expect("the node runs").client
     }

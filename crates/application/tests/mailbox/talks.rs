@@ -364,3 +364,121 @@ async fn renewals_stay_hidden_after_a_no_and_after_90_days_both_are_told_to_ask_
     pass_days(16).await;
     assert_eq!(world.sit(&mut ken, holds).await, [Hold::RequestEnded; 2]);
 }
+
+/// When the person who asks for a talk made the backup that they restore later.
+#[derive(Debug, Clone, Copy, PartialEq)]
+enum BackupMade {
+    BeforeRequest,
+    AfterRequest,
+}
+
+/// Ken asks Oma for a talk and writes "hello", she answers "hi", and he replaces his computer before the talk opens.
+/// His new device meets only Jun, who passes the removal of the old one on. Returns Ken and Oma, whose nodes are stopped.
+async fn answer_and_restore(world: &World, made: BackupMade, is_ken_lower: bool) -> [Person; 2] {
+    let [mut jun, mut people @ ..]: [Person; 3] = world.family_using(&[ONE]).await;
+    people.sort_by_key(|person| person.author);
+    people.rotate_left(usize::from(!is_ken_lower));
+    let [mut old, mut oma] = people;
+    let back_up = async |ken: &Person| world.back_up(ken).await;
+    let mut backup = world.sit(&mut old, back_up).await;
+    ask_and_answer(world, &mut old, &mut oma).await;
+    if made == BackupMade::AfterRequest {
+        world.start_without_relays(&mut old).await;
+        backup = back_up(&old).await;
+        old.stop().await;
+    }
+    let mut ken = world.restore(backup, WIPED).await;
+    world.sit(&mut jun, async |_| settle().await).await;
+    ken.stop().await;
+    [ken, oma]
+}
+
+/// Lets the nodes run in turns, so that they never meet.
+async fn take_turns(world: &World, people: &mut [Person; 2]) {
+    for _ in 0..3 {
+        for person in people.iter_mut() {
+            world.sit(person, async |_| {}).await;
+        }
+    }
+}
+
+#[rstest]
+#[tokio::test(start_paused = true)]
+async fn an_answer_to_a_removed_device_has_a_warning_and_no_dot_and_moves_to_a_new_talk(
+    #[values(true, false)] is_ken_lower: bool,
+) {
+    let world = World::default();
+    let mut people = answer_and_restore(&world, BackupMade::BeforeRequest, is_ken_lower).await;
+    let [ken, oma] = &mut people;
+    let (_, view) = world.sit(oma, show).await;
+    assert!(view.has_lost_device && view.is_over, "{view:?}");
+    let lines = view.lines.iter();
+    let lines = Vec::from_iter(lines.map(|line| (line.text.as_str(), line.is_in_mailbox)));
+    assert_eq!(lines, [("hello", false), ("hi", false)]);
+
+    ask_and_accept(&world, oma, ken).await;
+    take_turns(&world, &mut people).await;
+    for person in &mut people {
+        assert_eq!(world.sit(person, texts).await, ["hi"]);
+    }
+}
+
+#[rstest]
+#[tokio::test(start_paused = true)]
+async fn a_restored_device_gives_up_its_unopened_talk_if_the_other_person_begins_a_new_one(
+    #[values(true, false)] is_ken_lower: bool,
+) {
+    let world = World::default();
+    let mut people = answer_and_restore(&world, BackupMade::AfterRequest, is_ken_lower).await;
+    let [ken, oma] = &mut people;
+    let restart = async |oma: &Person| {
+        assert!(show(oma).await.1.has_lost_device);
+        talk(oma, ken.author).await
+    };
+    world.sit(oma, restart).await;
+    take_turns(&world, &mut people).await;
+    for person in &mut people {
+        assert_eq!(world.sit(person, texts).await, ["hello", "hi"]);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_warning_ends_and_the_talk_opens_when_the_restored_device_repeats_the_request() {
+    let world = World::default();
+    let [mut ken, mut oma] = answer_and_restore(&world, BackupMade::AfterRequest, true).await;
+    assert!(world.sit(&mut oma, show).await.1.has_lost_device);
+    pass_days(1).await;
+    world.start(&mut ken).await;
+    world.start(&mut oma).await;
+    settle().await;
+    talk(&ken, oma.author).await;
+    pass_minutes(5).await;
+    assert!(!show(&oma).await.1.is_over);
+    for person in [&ken, &oma] {
+        assert_eq!(texts(person).await, ["hello", "hi"]);
+    }
+}
+
+#[rstest]
+#[tokio::test(start_paused = true)]
+async fn crossing_requests_give_one_talk_although_one_came_from_a_device_that_was_removed(
+    #[values(true, false)] is_ken_lower: bool,
+) {
+    let world = World::default();
+    let mut people: [Person; 2] = world.family().await;
+    people.sort_by_key(|person| person.author);
+    people.rotate_left(usize::from(!is_ken_lower));
+    let [mut old, mut oma] = people;
+    oma.stop().await;
+    old.say_in(talk(&old, oma.author).await, "hello").await;
+    settle().await;
+    let backup = world.back_up(&old).await;
+    old.stop().await;
+    world.start(&mut oma).await;
+    oma.say_in(talk(&oma, old.author).await, "hi").await;
+    let ken = world.restore(backup, WIPED).await;
+    pass_minutes(5).await;
+    for person in [&ken, &oma] {
+        assert_eq!(texts(person).await, ["hello", "hi"]);
+    }
+}

@@ -13,6 +13,7 @@ import { useTopics } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
 import { FirstMessages } from "./FirstMessages";
 import { HoldNotice } from "./HoldNotice";
+import { TalkStanding } from "./TalkNotice";
 
 /** The newest posts that are shown among the first messages. */
 const POSTS_SHOWN = 200;
@@ -35,9 +36,13 @@ export function EarlyTalk({ topic, talk }: { topic: TopicView; talk: TalkView })
   return (
     <section className="timeline conversation early-talk" aria-label={t.timeline}>
       <div className="timeline-notice">
-        <p className="help" role="status">
-          {(needsNoMeeting ? t.mailbox.writeNow : t.reading.opensLater)(name)}
-        </p>
+        {talk.has_lost_device === true ? (
+          <TalkStanding talk={talk} />
+        ) : (
+          <p className="help" role="status">
+            {(needsNoMeeting ? t.mailbox.writeNow : t.reading.opensLater)(name)}
+          </p>
+        )}
         {topic.standing === "waiting" ? (
           <Button size="small" look="quiet" onClick={discard}>
             {t.private.standing.discard}

@@ -14,7 +14,7 @@ import { SafetyWords } from "./SafetyWords";
 export function TalkNotice({ topic, talk }: { topic: TopicView; talk: TalkView }) {
   return (
     <>
-      <Standing talk={talk} />
+      <TalkStanding talk={talk} />
       <RestartNotice talk={talk} />
       <HoldNotice talk={talk} />
       <FirstMessages topic={topic} messages={firstMessagesOf(topic)} />
@@ -34,7 +34,7 @@ function RestartNotice({ talk }: { talk: TalkView }) {
   );
 }
 
-function Standing({ talk }: { talk: TalkView }) {
+export function TalkStanding({ talk }: { talk: TalkView }) {
   const { inbox: p, private: t } = useText();
   const again = (
     <Button size="small" onClick={() => void restartTalk(talk.with)}>

@@ -258,6 +258,17 @@ it("a talk whose other device is lost advises a meeting, and starts again only b
   await waitFor(() => expect(commands).toHaveBeenCalledWith(KEN.pubkey));
 });
 
+it("a talk that waits for a removed device warns instead of promising to open", async () => {
+  const { mock } = await openFamily(KEN_TALK);
+  const talk = { with: KEN, has_come: false, is_over: false, words: null };
+  change(mock, KEN_TALK, { standing: "waiting", talk });
+  const promise = within(screen.getByRole("main")).getByText(/You can write/);
+  change(mock, KEN_TALK, { talk: { ...talk, is_over: true, has_lost_device: true } });
+  expect(promise).not.toBeInTheDocument();
+  screen.getByText(/has removed the device/);
+  screen.getByRole("button", { name: "Start a new direct message" });
+});
+
 it("an earlier message that was not delivered says so", async () => {
   await openFamily(KEN_TALK, {}, ({ posts }) => {
     const all = posts.get(KEN_TALK) ?? [];

@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{
-    AuthorId, DeviceId,
+    AuthorId, DeviceId, PeerId,
     roster::{Act, Log},
 };
 use kukuri_protocol::safeguard::Safeguard;
@@ -52,6 +52,18 @@ pub(super) fn still_in(topics: &[PrivateTopic], me: AuthorId) -> Vec<StillInView
         }
     }
     views
+}
+
+/// Returns the endpoints of the devices that `person` has removed from any of these topics.
+pub(super) fn removed_by(topics: &[PrivateTopic], person: AuthorId) -> BTreeSet<PeerId> {
+    let mut removed = BTreeSet::new();
+    for topic in topics {
+        let keys = OwnKeys::of(&topic.roster, person);
+        let devices = keys.removals().filter_map(|(_, it)| keys.added(it.device));
+        let endpoints = devices.map(|device| device.endpoint);
+        removed.extend(endpoints.filter(|it| !topic.roster.state.has_place(*it)));
+    }
+    removed
 }
 
 /// For each device, the topics in which anybody wrote a `RemoveDevice` for it.

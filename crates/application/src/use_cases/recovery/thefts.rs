@@ -6,13 +6,13 @@
 
 use std::collections::BTreeSet;
 
-use kukuri_domain::TopicId;
+use kukuri_domain::{AuthorId, PeerId, TopicId};
 use kukuri_protocol::safeguard::Safeguard;
 
 use super::{
     Recovery,
     disputes::{Dispute, find_disputes},
-    still_in::still_in,
+    still_in::{removed_by, still_in},
 };
 use crate::{
     Failure,
@@ -119,5 +119,10 @@ impl Recovery {
             &self.devices.private_topics().await,
             self.ports.identity.author(),
         )
+    }
+
+    /// The devices that a person has removed from a private topic that this device is in.
+    pub(crate) async fn list_removed_by(&self, person: AuthorId) -> BTreeSet<PeerId> {
+        removed_by(&self.devices.private_topics().await, person)
     }
 }

@@ -92,7 +92,7 @@ pub(super) fn reaction(joined: &[JoinedTalk], request: &ReceivedRequest, me: Aut
         _ if came_at.is_some_and(|came_at| sent_at < came_at) => Reaction::Dismiss,
         Phase::Live if came_at == Some(sent_at) => Reaction::Ignore,
         // Both people have asked. `stays_mine` compares their keys, so that both nodes keep the same talk.
-        Phase::Unanswered if current.open_invite().is_some() && stays_mine(me, request.by) => {
+        Phase::Unanswered if current.has_working_request() && stays_mine(me, request.by) => {
             Reaction::Dismiss
         }
         Phase::Unanswered => Reaction::Yield,
@@ -113,8 +113,12 @@ fn next_end(end: UnixMs, now: UnixMs) -> UnixMs {
 /// Whether the other person is a member, but has lost each of their devices in the talk. A device counts as lost if
 /// they have removed it from another topic.
 fn has_only_lost_devices(talk: &Talk, roster: &Roster) -> bool {
-    let mut places = roster.state.places_of(talk.person).peekable();
-    places.peek().is_some() && places.all(|place| talk.lost.contains(&place.endpoint))
+    let places = roster.state.places_of(talk.person);
+    let devices = match roster.log {
+        Some(_) => places.map(|place| place.endpoint).collect(),
+        None => talk.inviters.clone(),
+    };
+    !devices.is_empty() && devices.is_subset(&talk.lost)
 }
 
 impl JoinedTalk {
@@ -182,8 +186,10 @@ impl JoinedTalk {
         self.roster.has_owner_key
     }
 
+    /// Whether the user should begin a new talk. If the other person has lost their devices while this one waits, it
+    /// goes on waiting all the same, because a device that they restore may still let it in.
     pub(crate) fn is_over(&self) -> bool {
-        self.phase == Phase::Over
+        self.phase == Phase::Over || self.has_lost_device()
     }
 
     /// Whether it is over because the other person has lost their devices.
@@ -227,6 +233,25 @@ impl JoinedTalk {
         let theirs = self.joins();
         let theirs = theirs.filter(|(_, join)| join.claim.person == self.talk.person);
         theirs.map(|(at, _)| at).max()
+    }
+
+    /// Whether the user's request can still be used, and one of the devices that it names is still in the talk. It
+    /// names those that had joined when it was written.
+    fn has_working_request(&self) -> bool {
+        let Some(((_, newest), log)) = self.open_invite().zip(self.roster.log.as_ref()) else {
+            return false;
+        };
+        let is_newest =
+            |it: &&Statement| matches!(it.act(), Act::Invite { key, .. } if *key == newest);
+        let invite = log.statements().find(is_newest);
+        let earlier = invite.into_iter().flat_map(|it| log.history(it.id()));
+        earlier
+            .filter_map(|id| log.get(id))
+            .any(|it| match it.act() {
+                Act::Join(join) => self.roster.state.has_place(join.claim.endpoint),
+                Act::Device { endpoint, .. } => self.roster.state.has_place(*endpoint),
+                _ => false,
+            })
     }
 
     /// Returns the newest invite that can still be used, and when it was written. An invite that is dated in the future

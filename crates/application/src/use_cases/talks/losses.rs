@@ -9,12 +9,15 @@ use std::collections::BTreeSet;
 
 use kukuri_domain::{AuthorId, roster::InviteKey, topic::GroupId};
 
-use super::{Talks, carriers::Route, joined::Phase};
+use super::{Talks, answering::standing_in, carriers::Route, joined::Phase};
 use crate::{
     Failure,
-    engine::talks::{Talk, all_talks},
+    engine::{
+        requests::ReceivedRequest,
+        talks::{Talk, all_talks},
+    },
     use_cases::recovery::Thefts,
-    views::{Changed, Cure, NodeEvent},
+    views::{Changed, Cure, NodeEvent, Standing},
 };
 
 impl Talks {
@@ -29,13 +32,29 @@ impl Talks {
         let still_in = self.recovery.list_still_in().await;
         for talk in talks {
             let theirs = still_in.iter().filter(|it| it.topic_id == talk.topic);
-            let lost = &BTreeSet::from_iter(theirs.map(|it| it.peer_id)) | &talk.lost;
+            let mut lost = &BTreeSet::from_iter(theirs.map(|it| it.peer_id)) | &talk.lost;
+            // A device that waits to be let in has no membership log. It knows only the devices that the request names.
+            let topic = self.engine.topic(&talk.topic);
+            if topic.as_ref().and_then(standing_in) == Some(Standing::Waiting) {
+                lost.extend(&self.recovery.list_removed_by(talk.person).await & &talk.inviters);
+            }
             if lost != talk.lost {
                 self.local().store_talk(&Talk { lost, ..talk }).await?;
                 self.engine.broadcast(NodeEvent::changed(Changed::Names));
             }
         }
         Ok(())
+    }
+
+    /// Whether the sender of a request has removed each device that it names. They may no longer know of that talk,
+    /// because their backup can be older than the request.
+    pub(super) async fn is_from_lost_devices(
+        &self,
+        request: &ReceivedRequest,
+    ) -> Result<bool, Failure> {
+        let ticket = self.ticket_in(request).await?;
+        let removed = self.recovery.list_removed_by(request.by).await;
+        Ok(ticket.peers.iter().all(|it| removed.contains(&it.peer)))
     }
 
     /// Founds a new talk in place of each one whose keys a thief has, unless `recovery` can replace the stolen key.

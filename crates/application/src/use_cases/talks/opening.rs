@@ -105,7 +105,7 @@ impl Talks {
         let Some(joined) = self.list_joined(|it| it.topic == talk.topic).await?.pop() else {
             return Ok(false);
         };
-        let Some(group) = joined.topic.group().filter(|_| !joined.is_over()) else {
+        let Some(group) = joined.topic.group().filter(|_| joined.phase != Phase::Over) else {
             return Ok(false);
         };
         if self.hold_for(talk.person).await?.is_some() {

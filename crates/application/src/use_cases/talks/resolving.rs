@@ -112,11 +112,14 @@ impl Talks {
             Reaction::Rejoin => true,
             // Both people have asked, and the other person's talk takes precedence. Its invite works only once, so of
             // the user's devices only the one that has asked uses it. A request that came through a topic which the
-            // sender's node would not have chosen may be a thief's, and is left to the user.
+            // sender's node would not have chosen may be a thief's, and is left to the user. So is one from a lost
+            // device, because the sender's new device joins the user's talk instead.
             Reaction::Yield => {
                 let has_asked = joined.iter().any(|one| one.talk.asked_at.is_some());
                 let carriers = self.carriers().await?;
-                has_asked && carriers.is_expected(request.by, request.through)
+                has_asked
+                    && carriers.is_expected(request.by, request.through)
+                    && !self.is_from_lost_devices(request).await?
             }
         };
         if joins {

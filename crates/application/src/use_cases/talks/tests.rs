@@ -764,11 +764,8 @@ async fn requests_under_a_clock_that_was_ahead_do_not_count_for_today() {
     let local = LocalEntries::new(ann.profile.store(), identity, ann.profile.clock.clone());
     for n in 0..ASKED_PER_DAY_MAX as u8 {
         let talk = Talk {
-            topic: TopicId([n; 32]),
-            person: FakeIdentity::from_seed(9).author(),
             asked_at: Some(UnixMs(ann.client.now().0 + YEAR_MS)),
-            moved_from: None,
-            lost: Default::default(),
+            ..Talk::new(TopicId([n; 32]), FakeIdentity::from_seed(9).author())
         };
         local.store_talk(&talk).await.expect("stored");
     }

@@ -44,8 +44,11 @@ impl Running {
                 talk.is_over = joined.is_over();
                 talk.has_lost_device = joined.has_lost_device();
                 talk.hold = self.talks.hold_of(joined).await?;
-                // `lines` are the messages that are not posts yet. Mark those of the user whose copy is in a mailbox.
-                if let Some(mailboxes) = &self.stored.mailboxes {
+                // `lines` are the messages that are not posts yet. Mark those of the user whose copy is in a mailbox,
+                // unless the other person may no longer have a device that knows the talk and would show them.
+                if let Some(mailboxes) = &self.stored.mailboxes
+                    && !talk.has_lost_device
+                {
                     let sent = mailboxes.list_deposited_messages(joined.talk.topic).await;
                     for message in &mut talk.lines {
                         message.is_in_mailbox = message.author.pubkey == self.stored.profile.author
