@@ -240,6 +240,7 @@ impl Chat {
             self.arrivals.expect_first_page();
         }
         self.is_talk = joined.talk.is_some();
+        self.first_messages = FirstMessages::among_newest(posts::HISTORY_SHOWN, joined);
         self.first_messages.update(joined);
         self.show_history(is_newcomer).await?;
         self.show_first_messages(joined).await?;

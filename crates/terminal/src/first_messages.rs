@@ -17,17 +17,37 @@ pub struct FirstMessages {
     /// The time of the newest printed message that the node takes for unseen.
     unmarked: Option<UnixMs>,
     hold: Option<Hold>,
+    /// Whether the first messages of the talks that this one has replaced are printed too.
+    has_earlier: bool,
 }
 
 impl FirstMessages {
+    /// For an output that begins with the newest `limit` posts of a topic. If those are all of its posts, the output
+    /// has the first messages of earlier talks too.
+    pub fn among_newest(limit: u32, topic: &TopicView) -> Self {
+        Self {
+            has_earlier: topic.posts <= u64::from(limit),
+            ..Self::default()
+        }
+    }
+
     /// Takes the first messages of a topic that are new or were edited.
     pub fn update(&mut self, topic: &TopicView) {
-        let messages = topic.talk.iter().flat_map(|talk| &talk.lines);
+        let messages = topic.talk.iter().flat_map(|talk| {
+            let earlier = talk.earlier_lines.iter().filter(|_| self.has_earlier);
+            earlier.chain(&talk.lines)
+        });
         let is_due = |message: &&FirstLine| {
             let printed = self.printed.get(&(message.author.pubkey, message.at));
             printed.is_none_or(|printed| printed.text != message.text)
         };
         self.due = messages.filter(is_due).cloned().collect();
+        self.due.sort_by_key(|message| message.at);
+    }
+
+    /// Whether a first message waits to be printed.
+    pub fn is_any_due(&self) -> bool {
+        !self.due.is_empty()
     }
 
     /// The first messages to print before a post of this time; with `None`, all.
@@ -67,5 +87,53 @@ impl FirstMessages {
             Some(up_to) if client.has_node() => client.mark_lines_seen(topic, up_to).await,
             _ => Ok(()),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use kukuri_application::views::{AuthorView, TalkView};
+
+    use super::*;
+    use crate::render::tests::topic;
+
+    #[test]
+    fn messages_from_before_a_restart_are_printed_only_with_the_oldest_posts() {
+        let ken = AuthorView {
+            pubkey: AuthorId([0x7e; 32]),
+            name: None,
+        };
+        let message = |at, text: &str| FirstLine {
+            id: None,
+            author: ken.clone(),
+            at: UnixMs(at),
+            text: text.to_owned(),
+            files: 0,
+            is_cut: false,
+            is_new: false,
+            is_in_mailbox: false,
+        };
+        let talk = TopicView {
+            posts: 3,
+            talk: Some(TalkView {
+                with: ken.clone(),
+                has_come: Some(false),
+                is_over: false,
+                has_lost_device: false,
+                words: None,
+                message: None,
+                lines: vec![message(2, "again")],
+                earlier_lines: vec![message(1, "hello")],
+                hold: None,
+            }),
+            ..topic()
+        };
+        let printed = |limit| {
+            let mut messages = FirstMessages::among_newest(limit, &talk);
+            messages.update(&talk);
+            Vec::from_iter(messages.take_before(None).into_iter().map(|it| it.text))
+        };
+        assert_eq!(printed(3), ["hello", "again"]);
+        assert_eq!(printed(2), ["again"]);
     }
 }

@@ -25,6 +25,7 @@ export const readingEn = {
     n === 1 ? "Sent you a photo or file" : "Sent you photos or files",
   wantsToTalk: "Message request",
   firstMessages: "First messages",
+  earlierFirstMessages: "Messages from before the restart",
   opensLater: (name: string) =>
     `You can write now. The direct message starts when you and ${name} are online at the same time.`,
   onlyYouTwo: (name: string) => `Only you and ${name} can read this.`,

@@ -22,6 +22,7 @@ export const readingJa: typeof readingEn = {
   sentFiles: () => "写真またはファイルが届いています",
   wantsToTalk: "メッセージリクエストが届いています",
   firstMessages: "最初のメッセージ",
+  earlierFirstMessages: "やり直す前のメッセージ",
   opensLater: (name) =>
     `メッセージは今から書けます。${name} さんと同時にオンラインになると、ダイレクトメッセージが始まります。`,
   onlyYouTwo: (name) => `読めるのは、あなたと ${name} さんだけです。`,

@@ -3856,6 +3856,11 @@ export type TalkView = {
   /** The first messages of both people whose posts are not on this device yet, oldest first. */
   lines?: Array<FirstLine>;
   /**
+   * The other person's first messages in the direct messages that this one has replaced, if their posts never
+   * arrived. They come oldest first.
+   */
+  earlier_lines?: Array<FirstLine>;
+  /**
    * Why the user's messages stay on this device until the other person has joined. `None` if they do not, and while
    * no node is running.
    */

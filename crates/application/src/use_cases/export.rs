@@ -99,7 +99,7 @@ impl Topic {
             first_lines = stored
                 .list_muted_first_messages(talk.with.pubkey, view.id)
                 .await?;
-            first_lines.extend(talk.lines.iter().cloned());
+            first_lines.extend(talk.earlier_lines.iter().chain(&talk.lines).cloned());
             first_lines.sort_by_key(|line| line.at);
         }
         Ok(Self {

@@ -243,6 +243,11 @@ pub struct TalkView {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<FirstLine>>", optional))]
     pub lines: Vec<FirstLine>,
+    /// The other person's first messages in the direct messages that this one has replaced, if their posts never
+    /// arrived. They come oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<FirstLine>>", optional))]
+    pub earlier_lines: Vec<FirstLine>,
     /// Why the user's messages stay on this device until the other person has joined. `None` if they do not, and while
     /// no node is running.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -421,6 +421,68 @@ async fn an_answer_to_a_removed_device_has_a_warning_and_no_dot_and_moves_to_a_n
     for person in &mut people {
         assert_eq!(world.sit(person, texts).await, ["hi"]);
     }
+    let [_, oma] = &mut people;
+    assert_eq!(world.sit(oma, earlier_texts).await, ["hello"]);
+}
+
+/// The first messages that the only talk shows of those that it has replaced.
+async fn earlier_texts(person: &Person) -> Vec<String> {
+    let (_, view) = show(person).await;
+    Vec::from_iter(view.earlier_lines.into_iter().map(|line| line.text))
+}
+
+#[rstest]
+#[case::the_old_talk(true)]
+#[case::the_new_talk(false)]
+#[tokio::test(start_paused = true)]
+async fn first_messages_outlast_a_restart_of_their_talk_until_the_user_erases(
+    #[case] erases_old: bool,
+) {
+    let world = World::default();
+    let mut people = answer_and_restore(&world, BackupMade::BeforeRequest, true).await;
+    let [ken, oma] = &mut people;
+    let ask_again = async |ken: &Person| ken.say_in(talk(ken, oma.author).await, "again").await;
+    world.sit(ken, ask_again).await;
+    let (old, view) = world.sit(oma, show).await;
+    assert_eq!(view.lines[0].text, "hello");
+    world
+        .sit(oma, async |oma| talk(oma, ken.author).await)
+        .await;
+    take_turns(&world, &mut people).await;
+    pass_days(100).await;
+
+    let [_, oma] = &mut people;
+    world.start(oma).await;
+    settle().await;
+    assert_eq!(texts(oma).await, ["hi", "again"]);
+    assert_eq!(earlier_texts(oma).await, ["hello"]);
+    let client = oma.client();
+    let export = async || {
+        let (topic, _) = show(oma).await;
+        let export = oma
+            .profile
+            .exports
+            .run(client, Some(TopicRef::from(&topic.named())))
+            .await;
+        export.expect("exported").texts("messages.jsonl")
+    };
+    assert_eq!(export().await, ["hello", "hi", "again"]);
+    client.mute(view.with.pubkey).await.expect("muted");
+    assert_eq!(earlier_texts(oma).await, [""; 0]);
+    assert_eq!(export().await, ["hello", "hi", "again"]);
+
+    assert!(oma.stores("hello"));
+    if erases_old {
+        client.erase_topic(&old.named()).await.expect("erased");
+        assert_eq!(export().await, ["hi", "again"]);
+    } else {
+        let new = show(oma).await.0.named();
+        client.leave(&new).await.expect("left");
+        client.erase_topic(&new).await.expect("erased");
+    }
+    oma.stop().await;
+    world.sit(oma, async |_| ()).await;
+    assert!(!oma.stores("hello"));
 }
 
 #[rstest]
@@ -439,6 +501,7 @@ async fn a_restored_device_gives_up_its_unopened_talk_if_the_other_person_begins
     take_turns(&world, &mut people).await;
     for person in &mut people {
         assert_eq!(world.sit(person, texts).await, ["hello", "hi"]);
+        assert_eq!(world.sit(person, earlier_texts).await, [""; 0]);
     }
 }
 

@@ -214,11 +214,10 @@ async fn show_page(
     page: Posts,
     render: &mut Render<Local>,
 ) -> Result<FirstMessages, Failure> {
-    let mut messages = FirstMessages::default();
+    let mut messages = FirstMessages::among_newest(query.limit, &page.topic);
     if query.before.is_none() && query.author.is_none() {
         messages.update(&page.topic);
     }
-    let has_messages = page.topic.talk.iter().any(|talk| !talk.lines.is_empty());
     let mut posts = page.posts;
     let topic = page.topic.named();
     render.seen.shows_hidden = client.scope() == Scope::Plain;
@@ -231,7 +230,7 @@ async fn show_page(
     }
     posts.reverse();
     learn(client, &topic, page.earlier.iter().chain(&posts), render).await?;
-    if posts.is_empty() && !has_messages {
+    if posts.is_empty() && !messages.is_any_due() {
         console.remark(&say!(
             "no messages in #{topic}",
             "#{topic} にメッセージはありません",

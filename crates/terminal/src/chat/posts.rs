@@ -16,7 +16,7 @@ use super::{Chat, shown::Change};
 use crate::{delivery::Delivery, language::say, quoting::argument, references::learn, render};
 
 /// Posts of the stored history that are shown at the start.
-const HISTORY_SHOWN: u32 = 200;
+pub(super) const HISTORY_SHOWN: u32 = 200;
 
 /// How long changes of posts are gathered: one that is fetched brings several.
 const CHANGES: Duration = Duration::from_millis(250);

@@ -447,6 +447,7 @@ mod tests {
                 words: None,
                 message: None,
                 lines: Vec::new(),
+                earlier_lines: Vec::new(),
                 hold: None,
             }),
             ..topic()
@@ -471,6 +472,7 @@ mod tests {
                 words: None,
                 message: None,
                 lines: Vec::new(),
+                earlier_lines: Vec::new(),
                 hold: None,
             }),
             ..topic()

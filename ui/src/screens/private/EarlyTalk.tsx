@@ -30,6 +30,7 @@ export function EarlyTalk({ topic, talk }: { topic: TopicView; talk: TalkView })
   const { value, reload } = useRead(readNewest, [id], [topic]);
   const name = isolated(titleOf(topic));
   const needsNoMeeting = useTopics(({ topics }) => opensByMailbox(topic, topics));
+  const messages = [...(talk.earlier_lines ?? []), ...firstMessagesOf(topic)];
   const discard = () => {
     useView.getState().setOverlay({ kind: "leave", topic: id });
   };
@@ -51,7 +52,7 @@ export function EarlyTalk({ topic, talk }: { topic: TopicView; talk: TalkView })
       </div>
       <FirstMessages
         topic={topic}
-        messages={withPosts(firstMessagesOf(topic), value?.posts ?? [])}
+        messages={withPosts(messages, value?.posts ?? [])}
         onChanged={() => void reload()}
       />
       <HoldNotice talk={talk} />

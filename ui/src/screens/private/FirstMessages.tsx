@@ -46,6 +46,19 @@ export function FirstMessages({ topic, messages, onChanged }: FirstMessagesProps
   );
 }
 
+/** The other person's first messages in an earlier talk. They stay for good, so they are folded. */
+export function EarlierFirstMessages({ topic }: { topic: TopicView }) {
+  const t = useText();
+  const messages = topic.talk?.earlier_lines ?? [];
+  if (messages.length === 0) return null;
+  return (
+    <details className="timeline-notice talk-words">
+      <summary className="help">{t.reading.earlierFirstMessages}</summary>
+      <FirstMessages topic={topic} messages={messages} />
+    </details>
+  );
+}
+
 /** Tells the node that the messages were seen, while somebody is at the screen and nothing covers them. */
 function useMarkSeen(topic: TopicView): void {
   const isAttending = useAttention((store) => store.isAttending);

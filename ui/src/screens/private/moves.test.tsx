@@ -269,6 +269,27 @@ it("a talk that waits for a removed device warns instead of promising to open", 
   screen.getByRole("button", { name: "Start a new direct message" });
 });
 
+it("a restarted talk keeps the first messages of the earlier one, before and after it opens", async () => {
+  const { mock, user } = await openFamily(KEN_TALK);
+  const at = new Date(0).toISOString();
+  const line = {
+    id: null,
+    author: KEN,
+    at,
+    text: "lunch?",
+    files: 0,
+    is_cut: false,
+    is_new: false,
+  };
+  const talk = { with: KEN, has_come: true, is_over: false, words: null, earlier_lines: [line] };
+  change(mock, KEN_TALK, { talk });
+  await user.click(await screen.findByText("Messages from before the restart"));
+  expect(screen.getByText("lunch?")).toBeVisible();
+  change(mock, KEN_TALK, { standing: "waiting" });
+  expect(screen.queryByText("Messages from before the restart")).toBeNull();
+  expect(screen.getByText("lunch?")).toBeVisible();
+});
+
 it("an earlier message that was not delivered says so", async () => {
   await openFamily(KEN_TALK, {}, ({ posts }) => {
     const all = posts.get(KEN_TALK) ?? [];

@@ -39,6 +39,7 @@ import { MailboxNotices } from "../mailbox/MailboxNotices";
 import { Unheard } from "../private/Heard";
 import { NotIn } from "../private/NotIn";
 import { MovedAway, Replaced } from "../private/Replaced";
+import { EarlierFirstMessages } from "../private/FirstMessages";
 import { TalkNotice } from "../private/TalkNotice";
 import { useAway, useReaders, useReadersInBrief } from "../private/useReaders";
 import { Warnings } from "../private/Warnings";
@@ -233,6 +234,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
       {isPrivate || topic.founder !== undefined ? <PinnedBar topic={id} /> : null}
       <OtherCopy className="timeline-notice" />
       <Unheard topic={id} />
+      {timeline?.window.hasOlder === false ? <EarlierFirstMessages topic={topic} /> : null}
       {topic.talk === undefined ? null : <TalkNotice topic={topic} talk={topic.talk} />}
       {/* Over loaded posts, the notice of the absent node says enough. */}
       {timeline?.error &&

@@ -16,14 +16,16 @@ use kukuri_domain::{
 use kukuri_protocol::json::record_key;
 use serde::{Deserialize, Serialize};
 
+use super::find_talk;
 use crate::{
     engine::local::{LocalEntries, LocalReader},
     ports::{EntryStore, EventStore, Page, RecordKey, StoreError},
     views::FirstMessage,
 };
 
-/// The prefix of the keys, which go on with the author. Each other person has one entry. The user, whose messages come
-/// from their other devices, has one for each talk.
+/// The prefix of the keys, which go on with the author. Each other person has one entry, so that nobody can fill the
+/// store. Two kinds of entry have the talk in their key too: those of the user, whose messages come from their other
+/// devices, and those of a talk that the user had accepted before its sender began another.
 const RECEIVED: RecordKey<ReceivedMessages> = record_key(PREFIX);
 pub(super) const PREFIX: &str = "first-message/";
 
@@ -194,6 +196,29 @@ impl ReceivedMessages {
         Ok(messages)
     }
 
+    /// Returns each message of a talk that `current` has replaced, and whether it is needed no longer: its post has
+    /// arrived, or its author has carried it over to `current`. `all` are the entries of all people.
+    pub(crate) async fn messages_before(
+        &self,
+        current: TopicId,
+        all: &[Self],
+        store: &dyn EventStore,
+        me: AuthorId,
+    ) -> Result<Vec<(Message, bool)>, StoreError> {
+        let mut carried_over = Vec::new();
+        if let Some(next) = find(all, self.by, current) {
+            carried_over.extend(next.messages.iter().map(|message| message.at));
+            carried_over.extend(&next.gone);
+        }
+        let mut messages = Vec::new();
+        for (message, post) in self.messages_with_posts(store, me).await? {
+            let copy = post_at(store, me, current, self.by, message.at).await?;
+            let is_needless = post.or(copy).is_some() || carried_over.contains(&message.at);
+            messages.push((message, is_needless));
+        }
+        Ok(messages)
+    }
+
     /// Merges two entries of one author. Their events come in any order, and from several devices. If the entries are
     /// about different talks, the newer one replaces the other.
     fn merged(self, other: Self) -> Self {
@@ -326,17 +351,28 @@ impl LocalEntries {
             until,
         };
         let new = new.with(sealed.messages, sealed.gone);
-        let key = || self.key_of_messages(by, talk);
-        let known = self.reader().get(key()).await?;
+        let (key, known) = self.find_messages(by, talk).await?;
         let merged = match known.clone() {
-            Some(known) => known.merged(new),
-            None => new,
+            Some(known) => known.merged(new.clone()),
+            None => new.clone(),
         };
+        // The messages of another talk give way. Keep them if the user has that talk, because their posts may never
+        // come.
+        for replaced in known.iter().chain([&new]) {
+            if replaced.talk() != merged.talk()
+                && find_talk(self.store.as_ref(), replaced.talk())
+                    .await?
+                    .is_some()
+            {
+                let key = key_with_talk(by, replaced.talk());
+                self.overwrite(key, Some(replaced)).await?;
+            }
+        }
         if known.as_ref() == Some(&merged) {
             return Ok(false);
         }
         // The entry does not expire, because the messages of an accepted talk stay until it opens.
-        self.overwrite(key(), Some(&merged)).await?;
+        self.overwrite(key, Some(&merged)).await?;
         Ok(true)
     }
 
@@ -385,24 +421,36 @@ impl LocalEntries {
         change: impl FnOnce(ReceivedMessages) -> Option<ReceivedMessages>,
     ) -> Result<(), StoreError> {
         let _one_at_a_time = self.writing.lock().await;
-        let key = || self.key_of_messages(by, talk);
-        let known = self.reader().get(key()).await?;
+        let (key, known) = self.find_messages(by, talk).await?;
         let Some(known) = known.filter(|received| received.talk() == talk) else {
             return Ok(());
         };
         match change(known.clone()) {
             Some(new) if new == known => Ok(()),
-            new => self.overwrite(key(), new.as_ref()).await,
+            new => self.overwrite(key, new.as_ref()).await,
         }
     }
 
-    fn key_of_messages(&self, by: AuthorId, talk: TopicId) -> RecordKey<ReceivedMessages> {
-        if by == self.identity.author() {
-            RECEIVED.join(format!("{by}/{talk}"))
-        } else {
-            RECEIVED.join(by)
+    /// Returns the key for a person's messages in a talk, and the entry that is stored there, which may be about
+    /// another talk.
+    async fn find_messages(
+        &self,
+        by: AuthorId,
+        talk: TopicId,
+    ) -> Result<(RecordKey<ReceivedMessages>, Option<ReceivedMessages>), StoreError> {
+        let known = self.reader().get(key_with_talk(by, talk)).await?;
+        if known.is_some() || by == self.identity.author() {
+            return Ok((key_with_talk(by, talk), known));
         }
+        Ok((
+            RECEIVED.join(by),
+            self.reader().get(RECEIVED.join(by)).await?,
+        ))
     }
+}
+
+fn key_with_talk(by: AuthorId, talk: TopicId) -> RecordKey<ReceivedMessages> {
+    RECEIVED.join(format!("{by}/{talk}"))
 }
 
 #[cfg(test)]

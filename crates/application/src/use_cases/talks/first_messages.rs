@@ -20,7 +20,7 @@ use super::{JoinedTalk, Talks};
 use crate::{
     Failure,
     engine::talks::{
-        Talk,
+        Talk, find_talk,
         first_messages::{MESSAGES_MAX, Message, ReceivedMessages, Sealed, list_received, post_at},
         unsent::unsent_in,
     },
@@ -168,10 +168,20 @@ impl Talks {
     /// are held back because of a lost device.
     async fn review_first_messages(&self, announced: &mut Announced) -> Result<bool, Failure> {
         self.engine.all_topics().await;
+        // While one talk replaces another the user is in neither, and the messages of the old one would be deleted.
+        let one_at_a_time = self.opening.lock().await;
         let talks = self.list_joined(|_| true).await?;
-        for received in list_received(self.ports.store.as_ref()).await? {
+        let all = list_received(self.ports.store.as_ref()).await?;
+        for received in &all {
             let joined = talks.iter().find(|one| one.talk.topic == received.talk());
-            self.tidy(&received, joined).await?;
+            let current = talks.iter().find(|one| one.talk.person == received.by);
+            if let (None, Some(current)) = (joined, current)
+                && self.is_of_left_talk(received).await?
+            {
+                self.tidy_replaced(received, &all, current).await?;
+                continue;
+            }
+            self.tidy(received, joined).await?;
             let id = received.order.id;
             if let Some(joined) = joined.filter(|one| one.talk.person == received.by)
                 && announced.insert(received.talk(), id) != Some(id)
@@ -181,11 +191,36 @@ impl Talks {
                 joined.topic.announce(TopicEvent::PostChanged { id });
             }
         }
+        drop(one_at_a_time);
         let mut is_held = false;
         for joined in &talks {
             is_held |= self.send_first_messages(joined).await? == Some(Hold::LostDevice);
         }
         Ok(is_held)
+    }
+
+    /// Whether these are messages of the other person in a talk that the user has left and not erased.
+    async fn is_of_left_talk(&self, received: &ReceivedMessages) -> Result<bool, Failure> {
+        let talk = find_talk(self.ports.store.as_ref(), received.talk()).await?;
+        Ok(received.summary().is_some()
+            && talk.is_some_and(|talk| talk.person == received.by)
+            && self.ports.book.group(received.talk()).await?.is_some())
+    }
+
+    /// Deletes those first messages of a left talk that their author has carried over to the `current` one. The others
+    /// do not expire while `current` shows them, because their posts will never come.
+    async fn tidy_replaced(
+        &self,
+        received: &ReceivedMessages,
+        all: &[ReceivedMessages],
+        current: &JoinedTalk,
+    ) -> Result<(), Failure> {
+        let store = self.ports.store.as_ref();
+        let messages = received.messages_before(current.talk.topic, all, store, self.me());
+        let mut messages = messages.await?;
+        messages.retain(|(_, is_needless)| *is_needless);
+        let gone = messages.iter().map(|(message, _)| message.at).collect();
+        Ok(self.local().drop_messages(received, gone).await?)
     }
 
     /// Deletes the received first messages whose posts have arrived. Deletes all of them if they have expired, unless

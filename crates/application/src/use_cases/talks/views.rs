@@ -78,6 +78,10 @@ impl Stored {
         let mut details = TalkDetails::new();
         for topic in topics {
             if let Some(talk) = talks.iter().find(|talk| talk.topic == topic.id) {
+                let mut earlier_lines = self.list_earlier_first_messages(&messages, talk).await?;
+                if !earlier_lines.is_empty() && self.store.muted().await?.contains(&talk.person) {
+                    earlier_lines.clear();
+                }
                 let view = TalkView {
                     with: self.get_profile(talk.person).await?.author,
                     has_come: None,
@@ -88,6 +92,7 @@ impl Stored {
                         .and_then(ReceivedMessages::summary)
                         .filter(|_| topic.summary.posts == 0),
                     lines: self.list_first_messages(&messages, talk).await?,
+                    earlier_lines,
                     hold: None,
                 };
                 let earlier = self.list_earlier_talks(talk, &talks).await?;

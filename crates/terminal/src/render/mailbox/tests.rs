@@ -220,6 +220,7 @@ fn only_a_talk_with_a_mailbox_that_has_not_opened_is_said_to_need_no_meeting() {
             words: None,
             message: None,
             lines: Vec::new(),
+            earlier_lines: Vec::new(),
             hold: None,
         };
         opens_by_mailbox(&TopicView {

@@ -98,18 +98,60 @@ impl Stored {
         Ok(messages)
     }
 
+    /// The other person's first messages in the talks that this one has replaced, oldest first. Those talks ended before
+    /// the posts could arrive. The list has them even if the person is muted.
+    pub(super) async fn list_earlier_first_messages(
+        &self,
+        received: &[ReceivedMessages],
+        talk: &Talk,
+    ) -> Result<Vec<FirstLine>, Failure> {
+        let mut messages = Vec::new();
+        for entry in received {
+            if entry.by != talk.person
+                || entry.talk() == talk.topic
+                || self
+                    .find_talk(entry.talk())
+                    .await?
+                    .is_none_or(|it| it.person != talk.person)
+                || !self.is_replaced_by(entry.talk(), talk).await?
+            {
+                continue;
+            }
+            let store = self.store.as_ref();
+            let earlier = entry.messages_before(talk.topic, received, store, self.profile.author);
+            for (message, is_needless) in earlier.await? {
+                if !is_needless {
+                    messages.push(self.build_message_view(entry.by, message).await?);
+                }
+            }
+        }
+        messages.sort_by_key(|message| message.at);
+        Ok(messages)
+    }
+
+    /// Whether the user has left the topic `old` and not erased it, and is still in `talk`.
+    async fn is_replaced_by(&self, old: TopicId, talk: &Talk) -> Result<bool, Failure> {
+        Ok(self.book.joined_topic(old).await?.is_none()
+            && self.book.group(old).await?.is_some()
+            && self.book.joined_topic(talk.topic).await?.is_some())
+    }
+
     /// The first messages that the view of a talk leaves out because the user has muted `person`.
     pub(crate) async fn list_muted_first_messages(
         &self,
         person: AuthorId,
         talk: TopicId,
     ) -> Result<Vec<FirstLine>, Failure> {
-        let received = first_messages::list_received(self.store.as_ref()).await?;
         let is_muted = self.store.muted().await?.contains(&person);
-        match first_messages::find(&received, person, talk) {
-            Some(entry) if is_muted => self.list_messages_without_posts(entry).await,
-            _ => Ok(Vec::new()),
+        let Some(talk) = self.find_talk(talk).await?.filter(|_| is_muted) else {
+            return Ok(Vec::new());
+        };
+        let received = first_messages::list_received(self.store.as_ref()).await?;
+        let mut messages = self.list_earlier_first_messages(&received, &talk).await?;
+        if let Some(entry) = first_messages::find(&received, person, talk.topic) {
+            messages.extend(self.list_messages_without_posts(entry).await?);
         }
+        Ok(messages)
     }
 
     async fn list_messages_without_posts(
