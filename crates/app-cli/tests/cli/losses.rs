@@ -306,6 +306,8 @@ fn slow_one_command_begins_a_talk_anew_that_is_newer_than_the_backup() {
             .out
             .contains("waits for ken's new device")
     });
+    let read = ok(&oma, &["read", "@ken"]);
+    assert!(read.err.contains("ken has removed the device"), "{read:?}");
     until("he finds her old request", || is_asked(&ken));
     let asked = says(&ken, &["talk", "mika"]);
     asked.check(0, &["begins a new direct message"]);

@@ -252,6 +252,9 @@ async fn show_page(
     if let Some(hold) = messages.take_hold(&page.topic) {
         console.remark(&render::hold(hold));
     }
+    if let Some(talk) = page.topic.talk.as_ref().filter(|talk| talk.has_lost_device) {
+        console.remark(&render::talk_lost(&talk.with));
+    }
     let notices = render::mailbox::notices(&page.topic).into_iter();
     for notice in notices.chain(render::timer::status(&page.topic)) {
         console.remark(&notice);

@@ -307,8 +307,10 @@ pub fn topics(topics: &[TopicView], now: UnixMs) -> String {
         [
             with_title(name_with_kind(topic), topic),
             match stays_out(topic) {
-                Some(standing) => language::standing(standing),
-                None => talk_state(topic)
+                Some(standing) if !topic.talk.iter().any(|talk| talk.has_lost_device) => {
+                    language::standing(standing)
+                }
+                _ => talk_state(topic)
                     .or_else(|| topic.state.map(|_| state_of(topic)))
                     .unwrap_or_else(|| "-".to_owned()),
             },

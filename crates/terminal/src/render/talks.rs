@@ -480,6 +480,12 @@ mod tests {
         for state in [talk_state(&lost), after_talk(&lost)] {
             assert_eq!(state.as_deref(), Some("waits for ken's new device"));
         }
+        let waiting = TopicView {
+            standing: Some(Standing::Waiting),
+            ..lost
+        };
+        let list = crate::render::topics(&[waiting], UnixMs(0));
+        assert!(list.contains("waits for ken's new device"), "{list}");
         let shown = talk_lost(&ken());
         let (first, second) = shown.split_once('\n').expect("two steps");
         assert!(first.contains("at the same time as ken") && !first.contains("kukuri talk"));
