@@ -30,16 +30,16 @@ export function EarlyTalk({ topic, talk }: { topic: TopicView; talk: TalkView })
   const { value, reload } = useRead(readNewest, [id], [topic]);
   const name = isolated(titleOf(topic));
   const needsNoMeeting = useTopics(({ topics }) => opensByMailbox(topic, topics));
+  const isLost = talk.has_lost_device === true;
   const messages = [...(talk.earlier_lines ?? []), ...firstMessagesOf(topic)];
   const discard = () => {
     useView.getState().setOverlay({ kind: "leave", topic: id });
   };
   return (
     <section className="timeline conversation early-talk" aria-label={t.timeline}>
-      <div className="timeline-notice">
-        {talk.has_lost_device === true ? (
-          <TalkStanding talk={talk} />
-        ) : (
+      {isLost ? <TalkStanding talk={talk} /> : null}
+      <div className="timeline-notice early-talk-intro">
+        {isLost ? null : (
           <p className="help" role="status">
             {(needsNoMeeting ? t.mailbox.writeNow : t.reading.opensLater)(name)}
           </p>
