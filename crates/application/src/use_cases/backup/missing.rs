@@ -146,11 +146,11 @@ impl SavedKeys {
 /// Names the owner key and the member keys among a topic's secrets.
 ///
 /// Returns an empty set until the device was admitted and has received a secret with which the topic is encrypted (an
-/// epoch's secret), since the keys are of no use before that.
+/// epoch's secret), since a member key is of no use before that. With the owner key, a device admits itself.
 fn names_of_keys(secrets: Vec<GroupSecretName>) -> BTreeSet<String> {
     if !secrets
         .iter()
-        .any(|name| matches!(name, GroupSecretName::Epoch(_)))
+        .any(|name| matches!(name, GroupSecretName::Epoch(_) | GroupSecretName::Owner))
     {
         return BTreeSet::new();
     }

@@ -1,6 +1,8 @@
 //! Tests of making a backup by hand and restoring it, on fake ports: which keys and files come back, and what a failure
 //! leaves behind.
 
+use std::time::Duration;
+
 use kukuri_domain::{FileId, TopicId, TopicName, file::PieceSet};
 use rstest::rstest;
 
@@ -409,4 +411,22 @@ async fn a_restore_replaces_only_what_it_may() {
     let restored = restore(&unused, &archives, Replace::Unused).await;
     let author = restored.expect("restored").author.pubkey;
     assert_eq!(unused.state().expect("read").author, Some(author));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_backup_right_after_a_join_by_a_secret_has_the_keys_of_that_topic() {
+    let profile = FakeProfile::default();
+    let node = profile.start(&Hub::new(), &FakeLink::default()).await;
+    let secret = "a".repeat(32);
+    let joined = node.client.join_with_secret(&family(), &secret).await;
+    joined.expect("joined");
+    node.stop().await;
+    let archives = profile.archives();
+    let made = back_up(&profile, &archives, &Progress::default()).await;
+    made.expect("backed up");
+
+    let node = profile.start(&Hub::new(), &FakeLink::default()).await;
+    node.client.post(family(), "hello").await.expect("posted");
+    tokio::time::sleep(Duration::from_secs(600)).await;
+    assert_eq!(node.client.unsaved_topics().await, Ok(Vec::new()));
 }
