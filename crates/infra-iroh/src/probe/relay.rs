@@ -14,7 +14,6 @@ use iroh_relay::{
 use kukuri_ports::RelayKind;
 use thiserror::Error;
 use tokio::time::timeout;
-use tokio_websockets::{Error as WebSocketError, upgrade::Error::DidNotSwitchProtocols};
 
 use super::{NAME_WAIT, tcp};
 use crate::{dns::Resolver, https::HttpsConfig};
@@ -114,14 +113,7 @@ async fn connect(
         }
         // A pkarr relay speaks no more of this protocol than TLS.
         _ if kind == RelayKind::Pkarr => Ok(()),
-        ConnectError::Websocket { source, .. }
-            if matches!(
-                source.downcast_ref(),
-                Some(WebSocketError::Upgrade(DidNotSwitchProtocols(
-                    UPGRADE_REQUIRED
-                )))
-            ) =>
-        {
+        ConnectError::NoCommonProtocolVersion { .. } => {
             Err(RelayFailure::Version(format!("HTTP {UPGRADE_REQUIRED}")))
         }
         ConnectError::Handshake {
