@@ -47,16 +47,7 @@ pub(crate) fn peer_addresses<'a>(
         .collect()
 }
 
-/// Whether iroh may be given this address. Strangers write records and tickets, and iroh 1.4.1 stops all relayed
-/// traffic after it has dialled a relay whose URL it cannot turn into that of a WebSocket.
-pub(crate) fn is_dialable(address: &TransportAddr) -> bool {
-    match address {
-        TransportAddr::Relay(url) => matches!(url.scheme(), "http" | "https"),
-        _ => true,
-    }
-}
-
-/// Our addresses as iroh's, in their order. A relay without an `http` or `https` URL is left out: it came
+/// Our addresses as iroh's, in their order. A relay whose URL does not parse is left out: it came
 /// from a record or a ticket, and the other addresses may still work.
 pub(crate) fn transport_addresses(
     addresses: &[PeerAddress],
@@ -70,7 +61,6 @@ pub(crate) fn transport_addresses(
         .iter()
         .take(PEER_ADDRESSES_MAX)
         .filter_map(convert)
-        .filter(is_dialable)
 }
 
 /// What strangers may learn of an endpoint's addresses: relays, and what is public.
@@ -127,8 +117,7 @@ mod tests {
         let ip = PeerAddress::Ip("192.168.1.4:4001".parse().expect("an address"));
         let relay = PeerAddress::Relay("https://relay.example./".into());
         let bad = PeerAddress::Relay("not a url".into());
-        let other_scheme = PeerAddress::Relay("mailto:relay@example.org".into());
-        let addr = endpoint_addr(id, &[ip.clone(), bad, other_scheme, relay.clone()]);
+        let addr = endpoint_addr(id, &[ip.clone(), bad, relay.clone()]);
         let back = peer_addresses(&addr.addrs);
         assert_eq!(back.len(), 2);
         assert!(back.contains(&ip) && back.contains(&relay));

@@ -25,7 +25,6 @@ use tracing::debug;
 
 use crate::{
     address::{peer_id, transport_addresses},
-    dead_relays::DeadRelays,
     dht::DhtError,
     known::KnownAddresses,
     pending_dials::PeerUpdates,
@@ -79,7 +78,6 @@ impl ConnectFailure {
 pub(crate) struct Dialler {
     endpoint: Endpoint,
     known: KnownAddresses,
-    dead_relays: DeadRelays,
     /// Tried for a peer whose relay is not known: a group with its own relay shares it.
     own_relays: Arc<[RelayUrl]>,
     options: ConnectOptions,
@@ -89,13 +87,11 @@ impl Dialler {
     pub(crate) fn new(
         endpoint: Endpoint,
         known: KnownAddresses,
-        dead_relays: DeadRelays,
         own_relays: Vec<RelayUrl>,
     ) -> Self {
         Self {
             endpoint,
             known,
-            dead_relays,
             own_relays: own_relays.into(),
             options: ConnectOptions::new(),
         }
@@ -121,19 +117,11 @@ impl Dialler {
         addr: EndpointAddr,
         alpn: &[u8],
     ) -> Result<Connection, ConnectFailure> {
-        let has_dead_relay = addr.addrs.iter().any(|it| self.dead_relays.contains(it));
         // On the heap: iroh's future is large, and every caller would contain it.
-        let failure = match timeout(CONNECT_TIMEOUT, Box::pin(self.dial(addr, alpn))).await {
-            Ok(Ok(connection)) => return Ok(connection),
-            Ok(Err(error)) => failure(&error),
-            Err(_elapsed) => ConnectFailure::Unreachable(no_answer()),
-        };
-        Err(match failure {
-            ConnectFailure::Unreachable(Reason::NoAddress) if has_dead_relay => {
-                ConnectFailure::Unreachable(Reason::RelayDown)
-            }
-            failure => failure,
-        })
+        match timeout(CONNECT_TIMEOUT, Box::pin(self.dial(addr, alpn))).await {
+            Ok(connected) => connected.map_err(|error| failure(&error)),
+            Err(_elapsed) => Err(ConnectFailure::Unreachable(no_answer())),
+        }
     }
 
     /// Restarts the handshake when there is a new path, or when it stalls. The new one replaces the old
@@ -177,7 +165,6 @@ impl Dialler {
             let relays = self.own_relays.iter().cloned();
             addr.addrs.extend(relays.map(TransportAddr::Relay));
         }
-        addr.addrs.retain(|it| !self.dead_relays.contains(it));
         addr
     }
 }
@@ -224,8 +211,6 @@ fn failure(error: &ConnectError) -> ConnectFailure {
         ConnectError::Connect { source, .. } => match source {
             ConnectWithOptsError::EndpointClosed { .. } => Closed,
             ConnectWithOptsError::SelfConnect { .. } => Unreachable(Reason::ThisNode),
-            // Only `DeadRelays` rejects dials.
-            ConnectWithOptsError::LocallyRejected { .. } => Unreachable(Reason::RelayDown),
             ConnectWithOptsError::NoAddress { source, .. } => Unreachable(no_address(source)),
             other => Unreachable(Reason::other(other)),
         },

@@ -15,7 +15,7 @@ use std::{
 
 use futures_util::{FutureExt as _, future::BoxFuture};
 use iroh::{
-    EndpointId, RelayUrl, TransportAddr,
+    EndpointId,
     endpoint::{
         AfterHandshakeOutcome, Closed, Connection, ConnectionStats, EndpointHooks,
         LocalTransportAddr, Side, WeakConnectionHandle,
@@ -291,19 +291,6 @@ impl Connections {
         self.live(|entry| entry.is_gossip)
     }
 
-    /// The open connections whose packets go through this relay.
-    pub(crate) fn through(&self, relay: &RelayUrl) -> Vec<Connection> {
-        let relay = TransportAddr::Relay(relay.clone());
-        let mut live = self.live(|_| true);
-        live.retain(|connection| {
-            let paths = connection.paths();
-            paths
-                .iter()
-                .any(|path| path.is_selected() && *path.remote_addr() == relay)
-        });
-        live
-    }
-
     /// The open connections that use a direct path, and also have a path through a relay.
     pub(crate) fn direct_with_spare_relay(&self) -> Vec<Connection> {
         let mut live = self.live(|_| true);
@@ -313,12 +300,6 @@ impl Connections {
             is_direct && paths.iter().any(|path| path.is_relay())
         });
         live
-    }
-
-    /// The peers with an open connection.
-    pub(crate) fn peers(&self) -> Vec<EndpointId> {
-        let live = self.live(|_| true);
-        live.iter().map(|it| it.remote_id()).collect()
     }
 
     fn live(&self, is_wanted: impl Fn(&Entry) -> bool) -> Vec<Connection> {

@@ -23,8 +23,7 @@ use kukuri_ports::NetworkError;
 
 use crate::{
     address::public_addresses, congestion, connections::Connections, copies::Copies,
-    dead_relays::DeadRelays, dht::PublishedAddresses, dns::Resolver, https::HttpsConfig,
-    known::KnownAddresses,
+    dht::PublishedAddresses, dns::Resolver, https::HttpsConfig, known::KnownAddresses,
 };
 
 /// Which parts of the world a node uses.
@@ -144,7 +143,6 @@ pub(crate) async fn bind(
     config: &NetworkConfig,
     known: &KnownAddresses,
     connections: &Connections,
-    dead_relays: &DeadRelays,
     mut lookups: Vec<Box<dyn AddressLookup>>,
 ) -> Result<Endpoint, NetworkError> {
     let port_mapping = if config.port_mapping {
@@ -158,7 +156,7 @@ pub(crate) async fn bind(
         .portmapper_config(port_mapping)
         .hooks(connections.clone())
         .hooks(known.dials().clone())
-        .hooks(dead_relays.clone());
+        .address_lookup(known.lookup());
     for addr in &config.external_addrs {
         builder = builder.external_addr(*addr);
     }
@@ -180,9 +178,8 @@ pub(crate) async fn bind(
     }
     // All are asked at once, so one that does not answer holds nothing up.
     let services = endpoint.address_lookup().map_err(other)?;
-    services.add_boxed(dead_relays.filter(Box::new(known.lookup())));
     for lookup in lookups {
-        services.add(known.dials().observe(dead_relays.filter(lookup)));
+        services.add(known.dials().observe(lookup));
     }
     Ok(endpoint)
 }

@@ -21,7 +21,6 @@ mod congestion;
 mod connect;
 mod connections;
 mod copies;
-mod dead_relays;
 mod dns;
 mod endpoint;
 mod exchange;

@@ -46,7 +46,6 @@ use crate::{
     connect::{CONNECT_TIMEOUT, Dialler, no_answer},
     connections::Connections,
     copies::Copies,
-    dead_relays::{DeadRelays, RelayChecks},
     dht::DhtClient,
     endpoint::{NetworkConfig, NetworkMode, bind},
     files::{self, FilesClient, FilesServer},
@@ -125,8 +124,7 @@ impl Network {
         let connections = Connections::default();
         let topics = Topics::new();
         let secret = SecretKey::from_bytes(secret);
-        let dead_relays = DeadRelays::new(connections.clone());
-        let endpoint = bind(secret, &config, &known, &connections, &dead_relays, lookups).await?;
+        let endpoint = bind(secret, &config, &known, &connections, lookups).await?;
         let local = peer_id(endpoint.id());
         let agent = config.wire_agent();
         let tasks = Tasks::new(CancellationToken::new());
@@ -138,12 +136,7 @@ impl Network {
                 .map_err(|_| NetworkError::Closed)?
                 .add(mdns.clone());
         }
-        let dialler = Dialler::new(
-            endpoint.clone(),
-            known.clone(),
-            dead_relays.clone(),
-            config.own_relays(),
-        );
+        let dialler = Dialler::new(endpoint.clone(), known.clone(), config.own_relays());
         // The stock frame size, stated because members with another would not understand us.
         let gossip = Gossip::builder()
             .max_message_size(GOSSIP_MESSAGE_BYTES_MAX)
@@ -183,12 +176,6 @@ impl Network {
         tasks.spawn(links.clone().end_stalls());
         let uses_relays = config.mode == NetworkMode::Internet;
         if uses_relays {
-            let checks = RelayChecks {
-                relays: dead_relays,
-                endpoint: endpoint.clone(),
-                https: config.https.clone(),
-            };
-            tasks.spawn(checks.run());
             tasks.spawn(close_silent_paths(connections.clone()));
         }
         let kept = |dialler, alpn, at_once| {

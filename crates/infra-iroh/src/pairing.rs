@@ -27,7 +27,6 @@ use crate::{
     address::{endpoint_addr, endpoint_id, peer_id},
     connect::Dialler,
     connections::Connections,
-    dead_relays::DeadRelays,
     endpoint::{NetworkConfig, NetworkMode, bind},
     home_relay::HomeRelay,
     known::KnownAddresses,
@@ -256,17 +255,7 @@ async fn open(
     };
     let known = KnownAddresses::default();
     let connections = Connections::default();
-    // The list stays empty: this endpoint has one peer, so a dead relay holds up nobody else.
-    let dead_relays = DeadRelays::new(connections.clone());
-    let endpoint = bind(
-        secret,
-        &config,
-        &known,
-        &connections,
-        &dead_relays,
-        Vec::new(),
-    )
-    .await?;
-    let dialler = Dialler::new(endpoint.clone(), known, dead_relays, config.own_relays());
+    let endpoint = bind(secret, &config, &known, &connections, Vec::new()).await?;
+    let dialler = Dialler::new(endpoint.clone(), known, config.own_relays());
     Ok((endpoint, dialler))
 }

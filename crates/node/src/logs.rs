@@ -11,12 +11,9 @@ use std::{
 };
 
 use thiserror::Error;
-use tracing::{Level, Metadata};
 use tracing_subscriber::{
     EnvFilter,
-    filter::filter_fn,
     fmt::{MakeWriter, writer::BoxMakeWriter},
-    layer::SubscriberExt as _,
     util::SubscriberInitExt as _,
 };
 
@@ -140,23 +137,13 @@ pub fn start(
         .with_ansi(false)
         .with_writer(writer);
     let started = match settings.format {
-        LogFormat::Text => subscriber.finish().with(filter_fn(is_safe)).try_init(),
-        LogFormat::Json => subscriber
-            .json()
-            .finish()
-            .with(filter_fn(is_safe))
-            .try_init(),
+        LogFormat::Text => subscriber.finish().try_init(),
+        LogFormat::Json => subscriber.json().finish().try_init(),
     };
     if started.is_err() {
         tracing::debug!("the log was started before");
     }
     Ok(())
-}
-
-/// Whether a line is free of secrets. iroh's debug lines about a tunnel hold the proxy's password, so
-/// no filter of the user's lets them through.
-fn is_safe(line: &Metadata<'_>) -> bool {
-    *line.level() <= Level::INFO || line.target() != "iroh_relay::client::tls"
 }
 
 /// The configured file, relative to the profile's folder, or the usual one. It need not be there.

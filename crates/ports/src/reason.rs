@@ -101,8 +101,6 @@ pub enum Reason {
     NoAddress,
     /// The search for the peer's address ran out of time.
     AddressTimedOut,
-    /// The peer's relay does not answer.
-    RelayDown,
     /// The peer refused the connection.
     ConnectionRefused,
     /// The peer does not know the connection any more.

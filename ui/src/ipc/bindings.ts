@@ -3176,9 +3176,6 @@ export type Reason =
     "kind": "address_timed_out"
   }
   | {
-    "kind": "relay_down"
-  }
-  | {
     "kind": "connection_refused"
   }
   | {

@@ -251,9 +251,7 @@ impl Answers {
                 Reason::NotInTopic => answers.is_elsewhere = true,
                 // A peer that was reached before has probably gone offline, which is no fault.
                 _ if is_known || was_reached(&peer) => {}
-                Reason::NoAnswer { .. } | Reason::TimedOut | Reason::RelayDown => {
-                    answers.is_silent = true
-                }
+                Reason::NoAnswer { .. } | Reason::TimedOut => answers.is_silent = true,
                 Reason::AddressTimedOut => answers.is_address_late = true,
                 Reason::NoAddress => answers.has_no_address = true,
                 _ => {}

@@ -83,7 +83,6 @@ impl Reason {
                 "the search for its address timed out",
                 "アドレスの検索が時間切れになりました"
             ),
-            Reason::RelayDown => words!("its relay does not answer", "相手のリレーが応答しません"),
             Reason::ConnectionRefused => {
                 words!("it refused the connection", "相手が接続を断りました")
             }
