@@ -144,7 +144,7 @@ impl Machine {
     }
 
     /// Closes what was not moved to the addresses that there are now, so that a new connection
-    /// takes its place: iroh 1.4 may hold on to a path from an address that is gone and close the
+    /// takes its place: iroh 1.7 may hold on to a path from an address that is gone and close the
     /// good ones as redundant, and both sides would wait half a minute for it.
     fn drop_stranded(&self, changed_at: Instant, state: &State) {
         let ours: Vec<IpAddr> = state

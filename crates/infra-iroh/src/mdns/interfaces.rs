@@ -39,7 +39,7 @@ pub(crate) enum Way {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct LanInterface {
     pub(crate) name: String,
-    /// Its own addresses. A link-local one of IPv6 is there only if no other is: iroh 1.4 forgets on
+    /// Its own addresses. A link-local one of IPv6 is there only if no other is: iroh 1.7 forgets on
     /// which interface it heard such an address, and so cannot answer there.
     pub(crate) addresses: Vec<IpAddr>,
     /// IPv4 first.
@@ -147,7 +147,7 @@ fn lan(interface: Interface, nets: &[IpNet]) -> LanInterface {
         }
     }
     match (addresses.is_empty(), awaits_address) {
-        // A dial would leave from the link-local address. iroh 1.4 cannot answer there, and keeps to
+        // A dial would leave from the link-local address. iroh 1.7 cannot answer there, and keeps to
         // that address until the handshake times out.
         (true, true) => ways.clear(),
         (true, false) => addresses.extend(link_local),

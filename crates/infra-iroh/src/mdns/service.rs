@@ -456,7 +456,7 @@ impl Service {
 
 /// Removes the link-local IPv6 addresses of a peer that has another address on one of our subnets.
 ///
-/// Each container adds an interface with only such an address. iroh 1.4 may answer a packet from one
+/// Each container adds an interface with only such an address. iroh 1.7 may answer a packet from one
 /// on the wrong interface. If that packet comes first, the handshake ignores the good paths.
 fn drop_needless_link_local(
     addresses: &mut Vec<SocketAddr>,
