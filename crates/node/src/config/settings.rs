@@ -469,7 +469,7 @@ fn read_network(r: &mut Reader) -> Result<NetworkSettings, ConfigError> {
         })?,
         peers: r.list_of("network.peers", parse_peer)?,
         bootstrap: r.list_of("network.bootstrap", parse_peer)?,
-        relays: r.list_of("network.relays", parse_url)?,
+        relays: r.list_of("network.relays", parse_url_without_folder)?,
         pkarr_relays: r.list_of("network.pkarr_relays", parse_url)?,
         ca_file: r.path("network.ca_file")?,
         // Others cannot reach the loopback, so its short forms are refused.
@@ -657,6 +657,17 @@ fn parse_url(text: &str) -> Result<String, String> {
         None => Err(format!(
             "'{text}' is not a URL: expected https://host or http://host"
         )),
+    }
+}
+
+/// Drops a folder from a relay's URL. kukuri has always ignored it, but iroh would look for the relay in there.
+fn parse_url_without_folder(text: &str) -> Result<String, String> {
+    match Url::parse(&parse_url(text)?) {
+        Ok(mut url) if url.path().matches('/').count() > 1 => {
+            url.set_path("/");
+            Ok(url.into())
+        }
+        _ => Ok(text.to_owned()),
     }
 }
 

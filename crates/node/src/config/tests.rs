@@ -357,6 +357,19 @@ fn suggested_relays_stand_once_and_may_be_none() {
 }
 
 #[test]
+fn a_folder_in_the_url_of_a_relay_is_ignored() {
+    for (written, used) in [
+        ("https://relay.example", "https://relay.example"),
+        ("https://relay.example/relay", "https://relay.example/relay"),
+        ("https://relay.example/relay/", "https://relay.example/"),
+        ("http://relay.example:81/a/b", "http://relay.example:81/"),
+    ] {
+        let settings = typed("network.relays", &format!("['{written}']"));
+        assert_eq!(settings.network.relays, [used]);
+    }
+}
+
+#[test]
 fn the_path_of_a_relay_is_not_repeated() {
     let settings = typed("mailbox.allow", "'ws://a.example/secret'");
     assert!(!format!("{settings:?}").contains("secret"));
