@@ -40,12 +40,15 @@ impl Person {
     }
 }
 
+/// Names and roles, sorted by name: people who join within one second are listed in any order.
 fn names(members: &Value) -> Vec<(&str, &str)> {
     fn name(member: &Value) -> Option<(&str, &str)> {
         Some((member["author"]["name"].as_str()?, member["role"].as_str()?))
     }
     let members = members["members"].as_array().expect("members");
-    members.iter().filter_map(name).collect()
+    let mut names = Vec::from_iter(members.iter().filter_map(name));
+    names.sort_unstable();
+    names
 }
 
 fn path(path: &Path) -> &str {
@@ -104,7 +107,7 @@ fn three_people_share_a_private_topic_until_one_is_removed() {
     });
     until("everybody is known by name", || {
         let members = aoi.json(&["topic", "members", "family"]);
-        names(&members) == [("mika", "owner"), ("ken", "member"), ("aoi", "member")]
+        names(&members) == [("aoi", "member"), ("ken", "member"), ("mika", "owner")]
     });
     let device = &aoi.json(&["topic", "members", "family"])["members"][0]["devices"][0];
     for field in ["peer_id", "since", "last_seen"] {
@@ -220,9 +223,9 @@ fn slow_the_owners_file_alone_brings_a_topic_to_a_clean_machine() {
     until("she has the posts and the members", || {
         let members = new.json(&["topic", "members", "family"]);
         let all = [
+            ("ken", "member"),
             ("mika", "owner"),
             ("mika again", "owner"),
-            ("ken", "member"),
         ];
         names(&members) == all && new.texts() == ["hello"]
     });
