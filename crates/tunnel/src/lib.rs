@@ -31,9 +31,8 @@ pub fn public_relays() -> Vec<String> {
 /// An endpoint with a new key, which will try all `relays` at once to reach `node`.
 #[wasm_bindgen]
 pub async fn bind(node: String, relays: Vec<String>) -> Result<Endpoint, JsError> {
-    // The link of an older node may name a folder, in which iroh would look for the relay.
-    let root = |relay: &String| Ok(relay.parse::<RelayUrl>()?.join("/")?.into());
-    let relays: Vec<RelayUrl> = relays.iter().map(root).collect::<Result<_, JsError>>()?;
+    let relays = relays.iter().map(|relay| relay.parse());
+    let relays: Vec<RelayUrl> = relays.collect::<Result<_, _>>()?;
     let node = (relays.iter().cloned()).fold(
         EndpointAddr::new(node.parse()?),
         EndpointAddr::with_relay_url,

@@ -77,11 +77,15 @@ export function relaysOf(list: unknown): string[] {
 const PUBLIC = "public";
 const orPublic = (relays: string[]) => (relays.length > 0 ? relays : [PUBLIC]);
 
-/** Safari may refuse a name that ends with a dot. */
-function withoutFinalDot(relay: string): string[] {
+/**
+ * A relay's URL without a final dot in its name, which Safari may refuse, and without a path. An older node
+ * ignores the path, but the module would look for the relay in there.
+ */
+function plainUrl(relay: string): string[] {
   try {
     const url = new URL(relay);
     url.hostname = url.hostname.replace(/\.$/, "");
+    url.pathname = "/";
     return [url.href];
   } catch {
     return [];
@@ -187,7 +191,7 @@ class Connection {
     const { id } = this.node;
     const relays = [...orPublic(this.node.relays), ...offered]
       .flatMap((relay) => (relay === PUBLIC ? publicRelays() : relay))
-      .flatMap(withoutFinalDot);
+      .flatMap(plainUrl);
     this.endpoint = await bind(id, relays);
     if (!connections.has(this)) this.close();
 

@@ -24,10 +24,12 @@ type Front = {
 const test = base.extend<{ front: Front }>({
   front: async ({ nodes, anywhere: { host, relay } }, provide) => {
     const node = await nodes.start({ name: "Mika", topics: ["lobby"] });
+    // A node of version 0.4.0 passes on a folder in its relay's URL, and ignores it.
+    const relayUrl = `${relay.url}/relay/`;
     const server = createServer((asked, answer) => {
       const { url: path, method } = asked;
       if (path === "/api/hello") {
-        return void answer.end(JSON.stringify({ ...front.hello, relays: [relay.url] }));
+        return void answer.end(JSON.stringify({ ...front.hello, relays: [relayUrl] }));
       }
       const own = { host: `127.0.0.1:${node.port}`, "accept-encoding": "identity" };
       const headers = { ...asked.headers, ...own, origin: `http://${own.host}` };
@@ -66,7 +68,7 @@ const test = base.extend<{ front: Front }>({
       scan: async (page) => {
         const offer = await node.request("web.add", { name: null, reach: "machine", asks: false });
         const code = new URL(offer.url).hash.slice(1);
-        await page.goto(`${host.url}/#node=${id}&${code}&relay=${relay.url}`);
+        await page.goto(`${host.url}/#node=${id}&${code}&relay=${relayUrl}`);
         await page.click("[data-own-computer]");
       },
     };
