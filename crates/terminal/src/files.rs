@@ -252,9 +252,10 @@ pub async fn fetch(
 
 fn left_behind(topic: &NamedTopic, file: &FileView) -> Failure {
     let name = text::one_line(&file.name);
+    let topic = text::with_sign(topic);
     let message = words!(
-        "{name} is not here, and you have left #{topic}",
-        "{name} はこのデバイスになく、#{topic} からは退出しています"
+        "{name} is not here, and you have left {topic}",
+        "{name} はこのデバイスになく、{topic} からは退出しています"
     );
     Failure::new(Code::NotJoined, message).hint(
         "join the topic again, or ask a member for the file",

@@ -151,6 +151,10 @@ fn two_people_talk_and_a_third_sees_nothing_of_it() {
         assert!(!holds(&mika, text), "{text}");
     }
     assert!(holds(&ken, "now I am"), "the search finds what is there");
+
+    let left = says(&ken, &["topic", "leave", "@aoi"]);
+    assert!(left.out.starts_with("left @aoi;"), "{left:?}");
+    says(&ken, &["topic", "erase", "@aoi"]).check(2, &["whether to erase @aoi"]);
 }
 
 #[test]

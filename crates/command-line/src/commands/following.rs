@@ -16,6 +16,7 @@ use kukuri_terminal::{
     language::say,
     screen::{self, LogScreen},
     stopping::StopGuard,
+    text::with_sign,
 };
 use kukuri_wiring::{Access, Need};
 use serde_json::Value;
@@ -122,9 +123,10 @@ pub(super) async fn run<P: Position>(
 
 /// The failure of a follower whose topic is gone.
 pub(super) fn topic_left(topic: &NamedTopic) -> Failure {
+    let topic = with_sign(topic);
     let message = kukuri_domain::words!(
-        "kukuri has stopped watching #{topic}, because you left it",
-        "#{topic} から退出したので、監視を終えました"
+        "kukuri has stopped watching {topic}, because you left it",
+        "{topic} から退出したので、監視を終えました"
     );
     Failure::new(Code::Unexpected, message)
 }

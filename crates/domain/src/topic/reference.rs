@@ -128,18 +128,24 @@ impl FromStr for TopicRef {
     }
 }
 
+/// Shows a name with its sign: `#lobby`. The name of a direct message has its own: `@ken`.
 impl fmt::Display for TopicRef {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            TopicRef::Name(name) if name.as_str().starts_with('@') => write!(f, "{name}"),
             TopicRef::Name(name) => write!(f, "#{name}"),
             TopicRef::IdPrefix(digits) => write!(f, "{ID_PREFIX}{digits}"),
         }
     }
 }
 
+/// In JSON, every name has a `#`, also that of a direct message.
 impl Serialize for TopicRef {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_str(self)
+        match self {
+            TopicRef::Name(name) => serializer.collect_str(&format_args!("#{name}")),
+            TopicRef::IdPrefix(_) => serializer.collect_str(self),
+        }
     }
 }
 
@@ -180,6 +186,14 @@ mod tests {
             assert_eq!(resolve(text, &["lobby", "tea"]), ["lobby"], "{text}");
         }
         assert!(resolve("id:00000000", &["lobby"]).is_empty());
+    }
+
+    #[test]
+    fn a_direct_message_is_shown_without_the_hash_that_it_has_in_json() {
+        assert_eq!(resolve("#@ken", &["@ken", "ken"]), ["@ken"]);
+        let reference: TopicRef = "@ken".parse().expect("names a topic");
+        assert_eq!(reference.to_string(), "@ken");
+        assert_eq!(serde_json::json!(reference), "#@ken");
     }
 
     #[test]

@@ -44,13 +44,7 @@ impl Field for Box<Remedy> {
 /// Topics to choose from, such as "#family or @ken".
 impl Field for Vec<TopicName> {
     fn text(&self, language: Language) -> String {
-        let names = Vec::from_iter(self.iter().map(|name| {
-            if name.as_str().starts_with('@') {
-                name.to_string()
-            } else {
-                format!("#{name}")
-            }
-        }));
+        let names = Vec::from_iter(self.iter().map(|name| TopicRef::from(name).to_string()));
         names.join(match language {
             Language::English => " or ",
             Language::Japanese => " か ",

@@ -27,9 +27,7 @@ pub(super) fn read_field<T: DeserializeOwned>(json: &Value, name: &str) -> Optio
 /// Turns `#@ken` into `@ken` in a text. The rows put `#` before every topic, but the name of a direct message has `@`
 /// instead.
 pub(super) fn without_hash(mut words: Words, fields: &[String]) -> Words {
-    for field in fields {
-        // A `TopicRef` brings its own `#`.
-        let name = field.strip_prefix('#').unwrap_or(field);
+    for name in fields {
         if name.starts_with('@') {
             let signed = format!("#{name}");
             words.en = words.en.replace(&signed, name);

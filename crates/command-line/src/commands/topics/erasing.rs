@@ -173,10 +173,10 @@ async fn confirm(
     }
     if !has_terminal() {
         console.remark(warning);
-        let name = &topic.name;
+        let name = with_sign(&topic.name);
         let message = words!(
-            "kukuri cannot ask here whether to erase #{name}",
-            "ここでは、#{name} を消去してよいか確認できません"
+            "kukuri cannot ask here whether to erase {name}",
+            "ここでは、{name} を消去してよいか確認できません"
         );
         return Err(Failure::new(Code::Usage, message).hint(
             "add --yes to erase it",
