@@ -188,7 +188,12 @@ fn judge(
 ) -> Verdict {
     let is_same = |one: &&ReceivedRequest| one.by == new.by && one.group == new.group;
     let of_author = || kept.iter().filter(|one| one.by == new.by);
-    if kept.iter().any(|one| one.id == new.id) {
+    // A request may be repeated, and come through several topics. Each start reads all those events again.
+    let is_nothing_new = |same: &ReceivedRequest| {
+        let is_answered = same.answer.is_some() && same.invite == new.invite;
+        same.id == new.id || new.until < same.until || is_answered
+    };
+    if kept.iter().find(is_same).is_some_and(is_nothing_new) {
         return Verdict::Ignore;
     }
     // The sender renews a request for a talk until it opens, so the user may have answered this one already.
@@ -199,7 +204,6 @@ fn judge(
                 .any(|talk| talk.person == new.by && talk.asked_at > Some(at))
         };
         match same.answer {
-            Some(_) if new.until < same.until => return Verdict::Ignore,
             // The device may still wait to be let in. Without an answer, the new ticket is used by itself.
             Some(Answer::Accepted) if is_talking => return Verdict::Renew(None),
             // The user accepted this talk and has left it since, which counts as declining.
@@ -258,7 +262,16 @@ mod tests {
             until: UnixMs(NOW.0 + DAY_MS),
             is_known: true,
             answer: None,
-            invite: None,
+            invite: Some(InviteKey([n; 32])),
+        }
+    }
+
+    /// A further request to the same topic, with a new ticket.
+    fn repeated(first: &ReceivedRequest) -> ReceivedRequest {
+        ReceivedRequest {
+            id: EventId([99; 32]),
+            invite: Some(InviteKey([99; 32])),
+            ..first.clone()
         }
     }
 
@@ -275,11 +288,13 @@ mod tests {
         assert_eq!(judge(&[], &first, NOW), Verdict::Keep);
         let kept = [first.clone()];
         assert_eq!(judge(&kept, &first, NOW), Verdict::Ignore);
-        let again = ReceivedRequest {
-            id: EventId([2; 32]),
-            ..first.clone()
-        };
+        let again = repeated(&first);
         assert_eq!(judge(&kept, &again, NOW), Verdict::Renew(None));
+        let older = ReceivedRequest {
+            until: UnixMs(first.until.0 - 1_000),
+            ..again.clone()
+        };
+        assert_eq!(judge(&kept, &older, NOW), Verdict::Ignore);
         // The earlier one has ended.
         assert_eq!(judge(&kept, &again, first.until), Verdict::Keep);
     }
@@ -306,10 +321,7 @@ mod tests {
 
         // With a talk, the no hides only the repeats of that request.
         let talks = [Talk::new(TopicId([9; 32]), family.by)];
-        let repeat = ReceivedRequest {
-            id: EventId([3; 32]),
-            ..invite(1, 1)
-        };
+        let repeat = repeated(&invite(1, 1));
         assert_eq!(
             super::judge(&kept, &family, &talks, true, NOW),
             Verdict::Keep
@@ -328,10 +340,7 @@ mod tests {
                 ..invite(1, 1)
             }]
         };
-        let renewal = ReceivedRequest {
-            id: EventId([2; 32]),
-            ..invite(1, 1)
-        };
+        let renewal = repeated(&invite(1, 1));
         let day = |number| UnixMs(NOW.0 + number * DAY_MS);
         let no = Answer::Declined(NOW);
         assert_eq!(

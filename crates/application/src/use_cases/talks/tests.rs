@@ -1,5 +1,6 @@
 //! Talks on fake ports: two people get one talk, whatever both do and whichever write fails.
 
+mod clocks;
 mod first_messages;
 
 use std::{sync::Arc, time::Duration};
@@ -130,6 +131,13 @@ impl Person {
         (topic.id, topic.talk.expect("a talk"))
     }
 
+    async fn let_in(&self, topic: &str, other: &Person) {
+        let invite = self.client.invite(name(topic), true, None).await;
+        let invite = invite.expect("invited");
+        other.client.accept(&invite.ticket).await.expect("accepted");
+        other.until_in(topic).await;
+    }
+
     async fn until_in(&self, topic: &str) {
         eventually("the device is in", async || {
             let view = self.client.topic(name(topic)).await.ok()?;
@@ -206,10 +214,7 @@ fn lobby() -> TopicName {
 async fn share_family(founder: &Person, other: &Person) {
     let founded = founder.client.create_private(name("family")).await;
     founded.expect("founded");
-    let invite = founder.client.invite(name("family"), true, None).await;
-    let invite = invite.expect("invited");
-    other.client.accept(&invite.ticket).await.expect("accepted");
-    other.until_in("family").await;
+    founder.let_in("family", other).await;
 }
 
 /// Ann asks and Bob accepts. Returns the id of the talk.
@@ -327,6 +332,39 @@ async fn a_declined_person_reaches_no_device_with_an_invite_until_the_two_talk()
             .iter()
             .any(|it| it.invited_to == Some(name("welcome")))
     );
+}
+
+#[rstest]
+#[case::it_was_sent_twice(&["family"], 2)]
+#[case::it_came_through_two_topics(&["family", "club"], 1)]
+#[tokio::test(start_paused = true)]
+async fn an_accepted_invite_does_not_return_after_a_restart(
+    #[case] shared: &[&str],
+    #[case] times: usize,
+) {
+    let hub = Hub::new();
+    let (ann, bob) = two(&hub).await;
+    for topic in shared {
+        let founded = ann.client.create_private(name(topic)).await;
+        founded.expect("founded");
+        ann.let_in(topic, &bob).await;
+    }
+    let founded = ann.client.create_private(name("den")).await;
+    founded.expect("founded");
+    // An invite to somebody who is away goes through several topics.
+    bob.connect(&hub, &[&ann], false);
+    for _ in 0..times {
+        sleep(SETTLE).await;
+        let invited = ann.client.invite_person(name("den"), bob.client.author());
+        invited.await.expect("invited");
+    }
+    bob.connect(&hub, &[&ann], true);
+    sleep(SETTLE).await;
+    let request = bob.request().await;
+    let accepted = bob.client.accept_request(request.id, None).await;
+    accepted.expect("accepted");
+    bob.until_in("den").await;
+    assert_eq!(bob.after(&hub, 0).await.requests().await, []);
 }
 
 #[tokio::test(start_paused = true)]
@@ -729,47 +767,6 @@ async fn a_request_is_sent_again_for_90_days_also_after_its_receipt() {
     let ann = ann.after(&hub, 15).await;
     assert!(is_open(&ann).await);
     assert!(!is_open(&ann.after(&hub, 45).await).await);
-}
-
-const YEAR_MS: u64 = 365 * 24 * 60 * 60 * 1_000;
-
-#[tokio::test(start_paused = true)]
-async fn a_request_under_a_clock_that_was_ahead_is_sent_again_once() {
-    let hub = Hub::new();
-    let (ann, bob, clock) = two_with_clock(&hub).await;
-    let bobs = bob.client.author();
-    let bob = bob.stop();
-    sleep(SETTLE).await;
-    clock.set_ahead_ms(YEAR_MS as i64);
-    ann.client.talk(bobs).await.expect("a talk");
-    clock.set_ahead_ms(0);
-
-    let ann = ann.after(&hub, 1).await;
-    for _ in 0..2 {
-        let mut sent = ann.requests_in_lobby().await;
-        sent.retain(|event| !event.order().at().is_ahead_of(ann.client.now()));
-        assert_eq!(sent.len(), 1);
-        // Opening the talk does not repeat it.
-        ann.client.talk(bobs).await.expect("a talk");
-    }
-    let bob = Person::start(bob, &hub, Some(&ann)).await;
-    bob.request().await;
-}
-
-#[tokio::test(start_paused = true)]
-async fn requests_under_a_clock_that_was_ahead_do_not_count_for_today() {
-    let hub = Hub::new();
-    let (ann, bob) = two(&hub).await;
-    let identity = Arc::new(FakeIdentity::from_seed(9));
-    let local = LocalEntries::new(ann.profile.store(), identity, ann.profile.clock.clone());
-    for n in 0..ASKED_PER_DAY_MAX as u8 {
-        let talk = Talk {
-            asked_at: Some(UnixMs(ann.client.now().0 + YEAR_MS)),
-            ..Talk::new(TopicId([n; 32]), FakeIdentity::from_seed(9).author())
-        };
-        local.store_talk(&talk).await.expect("stored");
-    }
-    ann.talk(&bob).await;
 }
 
 #[derive(Debug, Clone, Copy)]

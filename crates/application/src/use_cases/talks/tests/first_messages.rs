@@ -26,13 +26,6 @@ fn shown(messages: &[FirstLine]) -> Vec<String> {
 }
 
 impl Person {
-    async fn let_in(&self, topic: &str, other: &Person) {
-        let invite = self.client.invite(name(topic), true, None).await;
-        let invite = invite.expect("invited");
-        other.client.accept(&invite.ticket).await.expect("accepted");
-        other.until_in(topic).await;
-    }
-
     async fn write(&self, talk: &str, text: &str) -> kukuri_domain::EventId {
         sleep(Duration::from_secs(1)).await;
         let post = self.client.post(name(talk), text).await.expect("posted");
