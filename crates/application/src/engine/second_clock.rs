@@ -3,6 +3,8 @@
 //! Expired messages are erased by this time and not by the wall clock alone. Otherwise, one hour with a clock that is a
 //! year ahead would erase every message that expires in that year. After the last agreement with a member or a relay,
 //! the time advances monotonically, so a later jump of the wall clock cannot move it forward.
+//!
+//! The other clocks also show when ours may be behind. `talks::resending` then sends requests again.
 
 use std::{collections::BTreeMap, sync::Mutex};
 
@@ -16,23 +18,46 @@ pub(crate) struct SecondClock {
     /// When a second clock last agreed with this machine's. The wall time is the earlier of the two.
     last: Mutex<Option<Now>>,
     caught_up: Notify,
+    /// The last time that a clock far ahead of ours has told, unless another clock has confirmed ours.
+    ahead: Mutex<Option<Now>>,
+    fell_behind: Notify,
     /// The time that each mailbox relay told last, by its host, with our monotonic time at that moment.
     relays: Mutex<BTreeMap<String, Now>>,
 }
 
 impl SecondClock {
-    /// Records that the clock of a member or a relay is `ahead_ms` ahead of `now`. Ignores it if the two differ too
-    /// much.
+    /// Records that the clock of a member or a relay is `ahead_ms` ahead of `now`.
     pub(crate) fn record(&self, ahead_ms: i64, now: Now) {
         let theirs = UnixMs(now.unix.0.saturating_add_signed(ahead_ms));
-        if !agree(theirs, now.unix) {
-            return;
+        let is_confirmed = lock(&self.last).is_some_and(|last| agree(advance(last, now), now.unix));
+        if agree(theirs, now.unix) {
+            let unix = theirs.min(now.unix);
+            *lock(&self.last) = Some(Now { unix, ..now });
+            *lock(&self.ahead) = None;
+            if !is_confirmed {
+                self.caught_up.notify_one();
+            }
+        } else if theirs > now.unix && !is_confirmed {
+            let told = Now {
+                unix: theirs,
+                ..now
+            };
+            if lock(&self.ahead).replace(told).is_none() {
+                self.fell_behind.notify_one();
+            }
         }
-        let unix = theirs.min(now.unix);
-        let earlier = lock(&self.last).replace(Now { unix, ..now });
-        if earlier.is_none_or(|earlier| !agree(advance(earlier, now), now.unix)) {
-            self.caught_up.notify_one();
-        }
+    }
+
+    /// The present time by another clock, if ours is far behind that one and no clock has confirmed ours.
+    pub(crate) fn later_now(&self, clock: &dyn Clock) -> Option<UnixMs> {
+        let now = clock.now();
+        let theirs = advance((*lock(&self.ahead))?, now);
+        (theirs.is_ahead_of(now.unix) && clock.is_synchronised() != Some(true)).then_some(theirs)
+    }
+
+    /// Waits until another clock first shows that ours may be behind. Cancel safe.
+    pub(crate) async fn fell_behind(&self) {
+        self.fell_behind.notified().await;
     }
 
     /// The latest time that has passed by both clocks. `None` if no second clock has agreed since the node started.
@@ -107,6 +132,25 @@ mod tests {
     }
 
     #[test]
+    fn a_later_clock_counts_only_while_none_confirms_ours() {
+        const HOUR_MS: i64 = 60 * 60_000;
+        let clock = ManualClock::new(UnixMs(START));
+        let second = SecondClock::default();
+        second.record(-HOUR_MS, clock.now());
+        assert_eq!(second.later_now(&clock), None);
+
+        second.record(HOUR_MS, clock.now());
+        clock.advance(10);
+        let later = UnixMs(START + HOUR_MS.cast_unsigned() + 10);
+        assert_eq!(second.later_now(&clock), Some(later));
+
+        for ahead_ms in [0, HOUR_MS] {
+            second.record(ahead_ms, clock.now());
+            assert_eq!(second.later_now(&clock), None);
+        }
+    }
+
+    #[test]
     fn a_time_server_is_a_second_clock() {
         struct Synchronised;
         impl Clock for Synchronised {
@@ -118,7 +162,9 @@ mod tests {
                 Some(true)
             }
         }
-        let agreed = SecondClock::default().agreed_now(&Synchronised);
-        assert_eq!(agreed, Some(UnixMs(START)));
+        let second = SecondClock::default();
+        second.record(YEAR_MS.cast_signed(), Synchronised.now());
+        assert_eq!(second.agreed_now(&Synchronised), Some(UnixMs(START)));
+        assert_eq!(second.later_now(&Synchronised), None);
     }
 }

@@ -33,8 +33,8 @@
 //! a deletion over to a merged talk, `names` keeps the names with `@` for talks, and `views` adds all this to a topic's
 //! view.
 //!
-//! Must never reveal that a request was declined, never repeat a request within a day, and never give up by itself a
-//! talk that the other person has joined, unless a thief has its keys.
+//! Must never reveal that a request was declined, never repeat a request within a day unless the clock was wrong, and
+//! never give up by itself a talk that the other person has joined, unless a thief has its keys.
 
 mod answering;
 mod carriers;

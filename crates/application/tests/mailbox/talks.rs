@@ -6,6 +6,7 @@ use kukuri_application::{
 };
 use kukuri_domain::{AuthorId, EventId, TopicRef};
 use rstest::rstest;
+use tokio::time::sleep;
 
 use crate::support::*;
 
@@ -483,6 +484,48 @@ async fn first_messages_outlast_a_restart_of_their_talk_until_the_user_erases(
     oma.stop().await;
     world.sit(oma, async |_| ()).await;
     assert!(!oma.stores("hello"));
+}
+
+#[rstest]
+#[tokio::test(start_paused = true)]
+async fn a_restart_under_a_clock_that_is_behind_the_first_request_opens_once_the_clock_is_right(
+    #[values(true, false)] is_ken_lower: bool,
+    #[values(true, false)] oma_asks_too: bool,
+    #[values(true, false)] asks_offline: bool,
+) {
+    let world = World::default();
+    let mut people = answer_and_restore(&world, BackupMade::BeforeRequest, is_ken_lower).await;
+    let [ken, oma] = &mut people;
+    ken.clock.set_ahead_ms(-DAY_MS / 24);
+    // His node runs only briefly, as for one command. It learns the relay's time before or after he asks.
+    if asks_offline {
+        world.start_without_relays(ken).await;
+    } else {
+        world.start(ken).await;
+    }
+    settle().await;
+    ken.say_in(talk(ken, oma.author).await, "again").await;
+    ken.stop().await;
+    if asks_offline {
+        world.start(ken).await;
+        sleep(SECOND).await;
+        ken.stop().await;
+    }
+    ken.clock.set_ahead_ms(0);
+    let ken_author = ken.author;
+    let ask = async |oma: &Person| talk(oma, ken_author).await;
+    if oma_asks_too {
+        world.sit(oma, ask).await;
+    } else {
+        world.sit(ken, async |_| {}).await;
+        let list = async |oma: &Person| oma.client().requests().await.expect("listed");
+        assert_eq!(world.sit(oma, list).await.len(), 1);
+        world.sit(oma, ask).await;
+    }
+    take_turns(&world, &mut people).await;
+    for person in &mut people {
+        assert_eq!(world.sit(person, texts).await, ["again", "hi"]);
+    }
 }
 
 #[rstest]

@@ -60,7 +60,8 @@ pub(crate) enum Attempt {
     Made {
         /// The public key of the newest ticket. `None` if the attempt that ended the wait has failed to make one.
         invite: Option<InviteKey>,
-        /// When the next attempt is due: at the end of the ticket, or a day after a failure.
+        /// When the next attempt is due: at the end of the ticket, a day after a failure, or at the time that
+        /// [`SentRequest::renewed_early`] has set.
         until: UnixMs,
     },
 }
@@ -135,8 +136,31 @@ impl SentRequest {
         self.given_up_at.unwrap_or(latest)
     }
 
-    /// Whether the person would take its ticket now: it has not ended, and was not sent under a clock that
-    /// was ahead.
+    /// Returns this request with its first renewal brought forward to `at`. Returns `None` if it was renewed or brought
+    /// forward already, so that others cannot make the node repeat it without end.
+    pub(crate) fn renewed_early(&self, at: UnixMs) -> Option<Self> {
+        let first_end = self.first_end();
+        (self.attempt.until() == Some(first_end) && at < first_end).then(|| Self {
+            attempt: Attempt::Made {
+                invite: self.attempt.invite(),
+                until: at,
+            },
+            ..self.clone()
+        })
+    }
+
+    /// Whether the next attempt is due before the first ticket ends.
+    pub(crate) fn is_due_early(&self) -> bool {
+        let due = self.attempt.until();
+        due.is_some_and(|due| due < self.first_end())
+    }
+
+    fn first_end(&self) -> UnixMs {
+        UnixMs(self.first_at.0.saturating_add(INVITATION_MS))
+    }
+
+    /// Whether the latest attempt still serves: the next one is not due, and it was not made under a clock that was
+    /// ahead.
     pub(crate) fn is_valid(&self, now: UnixMs) -> bool {
         self.attempt.until().is_some_and(|until| {
             now < until && !UnixMs(until.0.saturating_sub(INVITATION_MS)).is_ahead_of(now)

@@ -143,7 +143,8 @@ impl Talks {
         through: &[Carrier],
         renewed: Option<&SentRequest>,
     ) -> Result<(), Failure> {
-        let first_at = renewed.map_or(self.now(), |earlier| earlier.first_at);
+        let now = self.now();
+        let first_at = renewed.map_or(now, |earlier| earlier.first_at);
         let network = self.ports.network.as_ref();
         let waiting = SentRequest::waiting(topic.keys().id, person, network.local_peer(), first_at);
         let Some((first, others)) = through.split_first() else {
@@ -153,7 +154,7 @@ impl Talks {
             return Ok(());
         };
         let group = topic.group().ok_or_else(Failure::closed)?;
-        let until = UnixMs(self.now().0 + INVITATION_MS);
+        let until = UnixMs(now.0 + INVITATION_MS);
         let invite = Command::Invite {
             once: true,
             until: until.secs(),
@@ -186,6 +187,7 @@ impl Talks {
             has_arrived: renewed.is_some_and(|earlier| earlier.has_arrived),
             ..waiting
         };
+        let sent = self.plan_redating(&sent).unwrap_or(sent);
         if let Err(error) = self.local().store_sent(&sent).await {
             tracing::warn!(%error, "failed to store a request that was sent");
         }

@@ -1,4 +1,4 @@
-//! Sends a request again when its ticket has expired, its events are lost, or it was sent while the clock was ahead.
+//! Sends a request again when its ticket has expired, its events are lost, or it was sent while the clock was wrong.
 //!
 //! A *request* invites one person to a direct message (a *talk*) or to another private topic. It holds a *ticket*, the
 //! secret text of an invite, and travels encrypted through topics that both people are in, its *carriers*. A carrier is
@@ -44,9 +44,9 @@ const DEBOUNCE: Duration = Duration::from_secs(2);
 /// The longest time between two reviews while a request waits. Timers stand still while a machine sleeps.
 const REVIEW_EVERY: Duration = Duration::from_secs(60 * 60);
 
-/// The time between two reviews while a request waits for a safe topic. A topic becomes safe when its members have
-/// heard of the thief's removal, and no event announces that.
-const SAFE_TOPIC_RETRY: Duration = Duration::from_secs(60);
+/// The time between two reviews while a request waits for something that no event announces: that the user corrects the
+/// clock, or that a topic becomes safe because its members have heard of the thief's removal.
+const RETRY: Duration = Duration::from_secs(60);
 
 impl Talks {
     /// Reviews the sent requests after each change, until the future is dropped.
@@ -60,12 +60,20 @@ impl Talks {
                 tracing::info!(why = %failure.in_one_line(), "failed to send a request again");
                 Some(REVIEW_EVERY)
             });
+            let next_review = async {
+                tokio::select! {
+                    biased;
+                    () = changed.notified() => {}
+                    () = sleep(wait.unwrap_or_default()), if wait.is_some() => {}
+                }
+                sleep(DEBOUNCE).await;
+            };
+            // A wrong clock is dealt with at once, because a node that runs for one command soon stops and forgets it.
             tokio::select! {
                 biased;
-                () = changed.notified() => {}
-                () = sleep(wait.unwrap_or_default()), if wait.is_some() => {}
+                () = self.engine.second_clock().fell_behind() => {}
+                () = next_review => {}
             }
-            sleep(DEBOUNCE).await;
         }
     }
 
@@ -99,9 +107,10 @@ impl Talks {
             let now = self.now();
             if now < sent.fails_at() {
                 waits.push(match sent.attempt.until() {
+                    Some(_) if self.later_now().is_some() => RETRY,
                     Some(until) if now < until => Duration::from_millis(until.0 - now.0),
                     Some(_) => REVIEW_EVERY,
-                    None => SAFE_TOPIC_RETRY,
+                    None => RETRY,
                 });
             }
         }
@@ -121,7 +130,11 @@ impl Talks {
         }
         let store = self.ports.store.as_ref();
         let sent = &self.add_answers(sent).await?;
-        if sent.has_arrived && find_talk(store, sent.topic).await?.is_none() {
+        if let Some(early) = self.plan_redating(sent) {
+            return Ok(self.local().change_sent(sent, Some(&early)).await?);
+        }
+        if sent.has_arrived && !sent.is_due_early() && find_talk(store, sent.topic).await?.is_none()
+        {
             return Ok(self.local().change_sent(sent, None).await?);
         }
         let now = self.now();
@@ -262,6 +275,20 @@ impl Talks {
             Some(talk) => self.record_request(&talk).await,
             None => Ok(()),
         }
+    }
+
+    /// Returns the request with an earlier renewal, if this device's clock may be behind.
+    ///
+    /// The receiver drops a request that is dated before an earlier one of its sender. So it is sent again once this
+    /// clock has reached the time that the other clock shows now.
+    pub(super) fn plan_redating(&self, sent: &SentRequest) -> Option<SentRequest> {
+        sent.renewed_early(self.later_now()?)
+    }
+
+    /// The present time by another clock, if this device's may be behind.
+    fn later_now(&self) -> Option<UnixMs> {
+        let second_clock = self.engine.second_clock();
+        second_clock.later_now(self.ports.clock.as_ref())
     }
 
     async fn give_up(&self, sent: &SentRequest, now: UnixMs) -> Result<(), Failure> {
