@@ -78,7 +78,10 @@ function LastBackup({ auto }: { auto: AutoBackupView | null }) {
           <Archive size={16} strokeWidth={1.75} aria-hidden="true" />
         </span>
         <div className="grow">
-          {backups === null ? null : (
+          {backups === null ? (
+            // This keeps the line free, so that the buttons below stay where they are.
+            <p className="backup-state">&nbsp;</p>
+          ) : (
             <p className="backup-state">
               {last === null || madeAt === null
                 ? t.devices.noBackup

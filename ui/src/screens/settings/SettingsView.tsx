@@ -15,6 +15,7 @@ import { isBrowser } from "../../ipc";
 import type { AuthorView, KeyStore, StatusView } from "../../ipc/bindings";
 import { useIsPhone, useIsTouch } from "../../stores/app/device";
 import { TEXT_SIZES, useSettings } from "../../stores/app/settings";
+import { useDevices } from "../../stores/devices/devices";
 import { notifyLevelOf, setNotifyLevel } from "../../stores/topics/preferences";
 import { usePresence } from "../../stores/people/presence";
 import { useArrangement } from "../../stores/topics/arrangement";
@@ -161,23 +162,13 @@ function Chosen({
   own: AuthorView;
   status: StatusView;
 }) {
-  const t = useText();
   switch (group) {
     case "you":
       return <You own={own} />;
     case "browser":
       return <ThisBrowser profile={status.profile} />;
     case "devices":
-      return (
-        <Group title={t.groups.devices}>
-          <OtherCopy className="setting" />
-          <Checklist />
-          <OwnDevices />
-          <Backup />
-          <OwnerKeys />
-          <ThisDevice />
-        </Group>
-      );
+      return <Devices />;
     case "keyring":
       return <Keyring store={status.key_store} />;
     case "network":
@@ -195,6 +186,26 @@ function Chosen({
     case "about":
       return <About status={status} />;
   }
+}
+
+function Devices() {
+  const t = useText();
+  // The sections below the list wait for it. Otherwise it would push their buttons away from under the pointer.
+  const hasAnswer = useDevices(({ view, error }) => view !== null || error !== null);
+  return (
+    <Group title={t.groups.devices}>
+      <OtherCopy className="setting" />
+      <Checklist />
+      <OwnDevices />
+      {hasAnswer ? (
+        <>
+          <Backup />
+          <OwnerKeys />
+          <ThisDevice />
+        </>
+      ) : null}
+    </Group>
+  );
 }
 
 function Keyring({ store }: { store: KeyStore }) {

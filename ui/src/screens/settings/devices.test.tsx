@@ -188,7 +188,7 @@ describe("the checklist", () => {
 describe("erasing the profile", () => {
   it("names the owner keys, needs a tick, and starts no new profile", async () => {
     const { user, mock, page } = await openGroup("devices");
-    await user.click(page.getByRole("button", { name: "Erase this profile" }));
+    await user.click(await page.findByRole("button", { name: "Erase this profile" }));
     await dialog().findByText(new RegExp(`The owner key of ${isolated("北村家")} will be deleted`));
     dialog().getByText("Your last backup was made 40 days ago.");
     const erase = dialog().getByRole("button", { name: "Erase the profile" });
@@ -311,6 +311,28 @@ describe("another device", () => {
 });
 
 describe("a backup", () => {
+  it("is offered only once the list of devices above it has its height", async () => {
+    const { mock } = await openApp({ hasPrivate: true });
+    const release = holdBack(mock, "device.list");
+    act(() => {
+      useDevices.setState({ view: null });
+      useView.getState().openSettings("devices");
+    });
+    screen.getByRole("heading", { name: "Your devices" });
+    expect(screen.queryByRole("button", { name: "Make a backup" })).toBeNull();
+    release();
+    await screen.findByRole("button", { name: "Make a backup" });
+  });
+
+  it("is offered although the devices cannot be listed", async () => {
+    const { page } = await openGroup("devices");
+    await page.findByText("40 days old");
+    act(() => {
+      useDevices.setState({ view: null, error: mockError("storage", "the disk failed") });
+    });
+    page.getByRole("button", { name: "Make a backup" });
+  });
+
   it("shows its age, and a new one asks for a passphrase twice", async () => {
     const { user, mock, page } = await openGroup("devices");
     await page.findByText("40 days old");
