@@ -49,6 +49,9 @@ pub(crate) struct SentRequest {
     /// Whether the person has confirmed one of its tickets.
     #[serde(default)]
     pub(crate) has_arrived: bool,
+    /// Whether its next attempt was brought forward. It is then sent again even if it has arrived.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_due_early: bool,
 }
 
 /// The latest attempt to send a request.
@@ -122,6 +125,7 @@ impl SentRequest {
             given_up_at: None,
             is_held: true,
             has_arrived: false,
+            is_due_early: false,
         }
     }
 
@@ -139,24 +143,15 @@ impl SentRequest {
     /// Returns this request with its first renewal brought forward to `at`. Returns `None` if it was renewed or brought
     /// forward already, so that others cannot make the node repeat it without end.
     pub(crate) fn renewed_early(&self, at: UnixMs) -> Option<Self> {
-        let first_end = self.first_end();
+        let first_end = UnixMs(self.first_at.0.saturating_add(INVITATION_MS));
         (self.attempt.until() == Some(first_end) && at < first_end).then(|| Self {
             attempt: Attempt::Made {
                 invite: self.attempt.invite(),
                 until: at,
             },
+            is_due_early: true,
             ..self.clone()
         })
-    }
-
-    /// Whether the next attempt is due before the first ticket ends.
-    pub(crate) fn is_due_early(&self) -> bool {
-        let due = self.attempt.until();
-        due.is_some_and(|due| due < self.first_end())
-    }
-
-    fn first_end(&self) -> UnixMs {
-        UnixMs(self.first_at.0.saturating_add(INVITATION_MS))
     }
 
     /// Whether the latest attempt still serves: the next one is not due, and it was not made under a clock that was

@@ -133,8 +133,7 @@ impl Talks {
         if let Some(early) = self.plan_redating(sent) {
             return Ok(self.local().change_sent(sent, Some(&early)).await?);
         }
-        if sent.has_arrived && !sent.is_due_early() && find_talk(store, sent.topic).await?.is_none()
-        {
+        if sent.has_arrived && !sent.is_due_early && find_talk(store, sent.topic).await?.is_none() {
             return Ok(self.local().change_sent(sent, None).await?);
         }
         let now = self.now();

@@ -1,6 +1,7 @@
 //! Requests that are sent under a wrong clock.
 
 use super::*;
+use crate::engine::requests::all_sent;
 
 const HOUR: Duration = Duration::from_secs(60 * 60);
 const HOUR_MS: i64 = 60 * 60 * 1_000;
@@ -113,4 +114,21 @@ async fn an_invite_that_is_dated_before_the_earlier_one_is_sent_again() {
     let accepted = bob.client.accept_request(request.id, None).await;
     accepted.expect("accepted");
     bob.until_in("den").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_invite_from_a_clock_that_was_ahead_is_not_repeated_after_it_has_arrived() {
+    let hub = Hub::new();
+    let (ann, bob, clock) = two_with_clock(&hub).await;
+    share_family(&ann, &bob).await;
+    let founded = ann.client.create_private(name("den")).await;
+    founded.expect("founded");
+    clock.set_ahead_ms(YEAR_MS as i64);
+    let invited = ann.client.invite_person(name("den"), bob.client.author());
+    invited.await.expect("invited");
+    clock.set_ahead_ms(0);
+    sleep(2 * HOUR).await;
+    bob.request().await;
+    let sent = all_sent(ann.profile.store().as_ref()).await;
+    assert_eq!(sent.expect("read"), []);
 }
