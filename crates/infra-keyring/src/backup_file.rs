@@ -339,6 +339,18 @@ impl<R: Read> OpenBackup<R> {
         self.database.bytes() + self.files.bytes()
     }
 
+    /// Writes only the database.
+    ///
+    /// # Errors
+    /// Those of [`copy_data`](Self::copy_data).
+    pub fn copy_database(
+        mut self,
+        out: &mut impl Write,
+        step: Step<'_>,
+    ) -> Result<(), BackupError> {
+        self.database.open(&mut self.rest, out, step)
+    }
+
     /// Writes the database, and then the files. Each piece was checked before it goes out, but only `Ok`
     /// says that all of them came.
     ///

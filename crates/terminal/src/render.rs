@@ -55,7 +55,7 @@ use figures::table;
 pub use backups::{
     auto_backups, auto_backups_unknown, backup, backup_after_pairing, backup_files,
     backup_folder_remarks, backup_missing, backup_progress, earlier_devices, erase_warning, erased,
-    files_only_here, files_only_on, missing_keys, still_reading,
+    files_only_here, files_only_on, missing_keys, owner_keys_only_on, still_reading,
 };
 pub use browsers::{browser_offer, browsers, browsers_kept_out, browsers_removed, site_written};
 pub use checks::{check, conclusion};

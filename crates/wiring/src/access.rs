@@ -7,9 +7,12 @@
 use std::{ops::Deref, sync::Arc, time::Duration};
 
 use kukuri_application::{
+    backup::{ArchiveReader, unpack_for_reading},
     catalogue::problems::FileProblem,
+    operations::Progress,
     ports::{Clock, EventStore as _, KeyStore},
 };
+use kukuri_domain::PeerId;
 use kukuri_infra_db::Database;
 use kukuri_node::{
     Client, Failure, LockError, ProfileLock,
@@ -24,6 +27,7 @@ use tokio::time::{Instant, sleep};
 use crate::{
     browsers,
     place::Place,
+    profile::Scratch,
     start::{self, Running},
 };
 
@@ -132,6 +136,8 @@ enum Held {
     Remote(Tenure),
     /// The database, and the lock if it may be written.
     Database(Arc<Database>, Option<ProfileLock>),
+    /// The database of a backup, in a folder that is deleted with this.
+    Backup(Arc<Database>, Box<Scratch>),
     /// A node of our own.
     Node(Box<Running>),
 }
@@ -226,6 +232,41 @@ impl Access {
         Self::offline(place, true, None).await
     }
 
+    /// A client that reads a backup. It has no keys, and changes nothing in the profile at `place`, which need not exist.
+    ///
+    /// # Errors
+    /// [`Failure`] if the backup does not open, or the disk has no room for it.
+    pub async fn of_backup(
+        place: &Place,
+        archive: Box<dyn ArchiveReader>,
+        progress: &Progress,
+    ) -> Result<Self, Failure> {
+        let scratch = Box::new(Scratch::create(&place.home)?);
+        let place = Arc::new(Place {
+            home: scratch.home.clone(),
+            ..place.clone()
+        });
+        let clock: Arc<dyn Clock> = Arc::new(SystemClock::start());
+        let opened = unpack_for_reading(place.clone(), archive, clock.clone(), progress).await?;
+        let maker = opened.devices.iter().find(|device| device.made_backup);
+        let profile = Profile {
+            name: place.home.profile().to_owned(),
+            home: place.shown_home(),
+            version: env!("CARGO_PKG_VERSION").to_owned(),
+            author: opened.author.pubkey,
+            // Only private topics know a device, so without any it does not matter.
+            peer_id: maker.map_or(PeerId([0; 32]), |device| device.peer_id),
+            key_store: KeyStore::File,
+        };
+        let database = start::open_database(&place, true, clock.clone()).await?;
+        let files = start::file_services(&place.home.database(), &place.settings);
+        let store = database.clone();
+        Ok(Self {
+            client: Client::offline(store.clone(), store, clock, profile, Some(files), None),
+            held: Held::Backup(database, scratch),
+        })
+    }
+
     async fn offline(
         place: &Place,
         read_only: bool,
@@ -265,7 +306,7 @@ impl Access {
     pub fn own_node(&self) -> Option<&Running> {
         match &self.held {
             Held::Node(running) => Some(running),
-            Held::Remote(_) | Held::Database(..) => None,
+            Held::Remote(_) | Held::Database(..) | Held::Backup(..) => None,
         }
     }
 
@@ -283,6 +324,10 @@ impl Access {
                 let closed = database.close().await;
                 drop(lock);
                 Ok(closed?)
+            }
+            Held::Backup(database, _scratch) => {
+                self.client.stop_operations().await;
+                Ok(database.close().await?)
             }
             Held::Node(running) => running.shutdown().await,
         }

@@ -2,6 +2,7 @@
 
 mod files;
 mod loss;
+mod scratch;
 mod staged;
 mod stored_files;
 #[cfg(test)]
@@ -34,6 +35,7 @@ use kukuri_node::{Failure, IdentityFile, config::KeyringStore, home, platform::S
 use crate::{Place, Reason, author_key::author_of, keys, start};
 
 pub(crate) use loss::before_creating_database;
+pub(crate) use scratch::Scratch;
 pub(crate) use staged::not_restored;
 
 #[async_trait]
@@ -154,6 +156,11 @@ impl ProfileFiles for Place {
             &self.home,
             loss::lacks_database(self),
         ))
+    }
+
+    fn stage_scratch_database(&self) -> Result<Box<dyn StagedDatabase>, Failure> {
+        let scratch = Scratch::create(&self.home)?;
+        Ok(Box::new(staged::Staged::in_scratch(scratch)))
     }
 
     async fn open_database(

@@ -264,6 +264,10 @@ impl StagedFile {
         self.part.as_file()
     }
 
+    pub(crate) fn folder(&self) -> &Path {
+        self.part.path().parent().unwrap_or(Path::new("."))
+    }
+
     /// Renames the file to its destination.
     pub(crate) fn publish(self, may_replace: bool) -> io::Result<()> {
         let Self { part, destination } = self;

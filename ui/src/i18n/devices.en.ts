@@ -307,7 +307,7 @@ export const devicesEn = {
     elsewhere: "In a file or on another device, not here and not in later backups. Keep the file.",
     move: "Move to a file",
     moves:
-      "The key is deleted here once the file is verified. The file has no passphrase: anybody with the file owns the topic. Earlier backups keep the key.",
+      "The key is deleted here once the file is verified. Write the passphrase down: without it, nobody can use the file. Earlier backups keep the key.",
     moved: "The owner key is in the file now. Keep the file.",
     notMoved: "Could not move the key",
     use: "Use the file",
@@ -322,6 +322,21 @@ export const devicesEn = {
       not_found: "This file is not there, or cannot be read.",
       ticket: "This file does not hold the owner key of this topic.",
     } as Partial<Record<string, string>>,
+    passphraseHelp: "Leave this empty if the file has no passphrase.",
+    passphraseWrong: {
+      missing_passphrase: "This file needs its passphrase.",
+      wrong_passphrase: "The passphrase is wrong.",
+    } as Partial<Record<string, string>>,
+    onlyThere: (topics: readonly string[]) =>
+      `The owner keys of ${topics.join(", ")} may exist only on that device. Without them nobody can name admins there. If you still have the device, first choose “Move to a file” on it, under “Owner keys”.`,
+  },
+  partlyMade: "The backup lacks other people’s files",
+  check: {
+    title: "Try a backup",
+    help: "kukuri reads the whole backup to see that it could be restored. This changes nothing.",
+    do: "Check a backup",
+    works: (file: string) => `${file} can be restored.`,
+    failed: "The check has failed",
   },
   // First start.
   other: "I already use kukuri on another device",

@@ -137,8 +137,8 @@ export const filesEn = {
   },
 
   backup: {
-    help: "A backup holds your own files and those that you keep, as far as they are on this device. Unless you add everybody’s, the others come back only from members who still have them.",
-    all: "Add everybody’s photos and files",
+    help: "A backup holds the files of private topics, your own files and those that you keep, as far as they are on this device.",
+    all: "Add everybody’s files in public topics",
     others: (n: number, size: string) => `Other files in the backup: ${grouped(n)} (${size})`,
     included: (n: number, size: string) => `Your own and kept files: ${grouped(n)} (${size})`,
     left_out: (n: number, size: string) =>

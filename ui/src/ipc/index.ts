@@ -382,14 +382,21 @@ export const cancelSetup = () => call("cancel_setup", {});
 export const backups = () => call("backups", {});
 export const backupLacks = (since: number) => call("backup.lacks", { since });
 export const ownerKeys = () => call("owner_keys", {});
-export const moveOwnerKey = (topic: TopicId, file: string) =>
-  call("move_owner_key", { topic: ref(topic), file });
-export const withOwnerKey = (topic: TopicId, file: string, act: OwnerAct, person: string) =>
-  call("use_owner_key", { topic: ref(topic), file, act, person });
+export const moveOwnerKey = (topic: TopicId, file: string, passphrase: string) =>
+  call("move_owner_key", { topic: ref(topic), file, passphrase });
+export const withOwnerKey = (
+  topic: TopicId,
+  file: string,
+  passphrase: string,
+  act: OwnerAct,
+  person: string,
+) => call("use_owner_key", { topic: ref(topic), file, passphrase, act, person });
 export const chooseFile = (title: string, purpose: FilePurpose, suggested: string) =>
   call("choose_file", { title, purpose, suggested });
 export const startBackup = (file: string, passphrase: string, all_files: boolean) =>
   call("backup.start", { file, passphrase, all_files });
+export const startBackupCheck = (file: string, passphrase: string) =>
+  call("backup.check", { file, passphrase });
 export const startExport = (topic: TopicId, folder: string, language: Language) =>
   call("export.start", { topic: ref(topic), folder, language });
 export const unsavedTopics = () => call("backup.unsaved", {});

@@ -1573,13 +1573,20 @@ requests! {
     // Long operations
 
     /// Starts a backup into a new file, which the node writes. The passphrase has at least 12 characters. With
-    /// `all_files` it holds everybody's files, not only the user's own and those marked as kept.
+    /// `all_files` it also holds other people's files in public topics.
     ///
     /// # Errors
     /// [`Code::Usage`] for a short passphrase or a file that exists; [`Code::Busy`] while another backup
     /// runs; [`Code::NoNode`], [`Code::ReadOnly`].
     "backup.start" [Window] BackupStart { file: String, passphrase: String, #[serde(default)] all_files: bool } -> OperationView,
     pub fn start_backup = local.start_backup(&file, Zeroizing::new(passphrase), all_files);
+
+    /// Starts to read a backup, or the newest in a folder, to see that it could be restored. It changes nothing.
+    ///
+    /// # Errors
+    /// [`Code::NotFound`], [`Code::Corrupt`]; [`Code::Busy`] while a backup is made or checked; [`Code::NoNode`].
+    "backup.check" [Window] BackupCheck { file: String, passphrase: String } -> OperationView,
+    pub fn start_backup_check = local.start_backup_check(&file, Zeroizing::new(passphrase));
 
     /// The last backup that was made of this profile, or from which it was restored.
     ///
@@ -1618,7 +1625,7 @@ requests! {
     pub fn auto_backups = local.show_auto_backups();
 
     /// Switches automatic backups on, into a subfolder of `folder`. The node makes the first one a few seconds
-    /// later. The passphrase has at least 12 characters.
+    /// later. A new passphrase has at least 12 characters.
     ///
     /// # Errors
     /// [`Code::NotFound`] if there is no such folder; [`Code::Usage`] for a short passphrase;

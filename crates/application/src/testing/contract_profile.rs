@@ -209,7 +209,7 @@ pub fn check_archives(
     assert_eq!(missing(), Some(Code::NotFound));
 
     let progress = Progress::default();
-    let (late, _) = write(&progress).expect("written");
+    let (mut late, _) = write(&progress).expect("written");
     let (mut archive, bytes) = write(&progress).expect("written");
     assert_eq!(progress.get().step, Step::Writing);
     let mut read_files = Vec::new();
@@ -230,13 +230,29 @@ pub fn check_archives(
     let archive = archives.open(file, PASSPHRASE).expect("it is there");
     let extracted = archive.extract(&mut read, &mut read_files, &progress);
     let extracted = extracted.map(|it| (it.contents, it.file_bytes));
-    assert_eq!(extracted, Ok((contents, bytes)));
+    assert_eq!(extracted, Ok((contents.clone(), bytes)));
     assert!(read_files == files, "the files come back as they were");
     assert!(read == database, "the database comes back as it was");
 
     assert!(replaced(PASSPHRASE) == Ok(Some(files.clone())));
     let unseen = replaced("another long passphrase");
     assert_eq!(unseen.map_err(code), Err(Code::Usage));
+
+    let mut archive = replacing(PASSPHRASE);
+    let mut read = Vec::new();
+    archive.begin().expect("begun");
+    let copied = archive.read_replaced_database(&mut read, &progress);
+    assert!(copied.is_ok() && read == database);
+    // After a restart, only the second attempt counts.
+    for files in [&files[..], &files[..9]] {
+        assert_eq!(archive.restart(), Ok(true));
+        let from = (&mut database.as_slice() as _, database.len() as u64);
+        let packed = (&mut &*files as _, files.len() as u64);
+        let written = archive.write(&contents, from, packed, &progress);
+        written.expect("written");
+    }
+    archive.publish().expect("published");
+    assert_eq!(replaced(PASSPHRASE), Ok(Some(vec![8; 9])));
 }
 
 /// Checks the promises of [`BackupFolders`] on a profile with keys. `parent` is an empty folder, and `open`

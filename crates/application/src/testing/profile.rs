@@ -529,6 +529,10 @@ impl ProfileFiles for FakeProfile {
         Some(Box::new(Cursor::new(self.files().bytes_of(file)?)))
     }
 
+    fn stage_scratch_database(&self) -> Result<Box<dyn StagedDatabase>, Failure> {
+        Ok(self.stage_database())
+    }
+
     fn stage_database(&self) -> Box<dyn StagedDatabase> {
         Box::new(Staged {
             database: self.new_database(),
@@ -788,6 +792,15 @@ impl ArchiveWriter for Archive {
         self.archives.profile.pass(Fault::Begin)
     }
 
+    fn restart(&mut self) -> Result<bool, Failure> {
+        Ok(true)
+    }
+
+    fn read_replaced_database(&self, out: &mut dyn Write, _: &Progress) -> Result<(), Failure> {
+        let database = &self.sealed.as_ref().expect("it exists").database;
+        out.write_all(database).map_err(Failure::unexpected)
+    }
+
     fn read_replaced(&self, files: &mut dyn Write, _: &Progress) -> Result<bool, Failure> {
         let Some(replaced) = self.sealed.as_ref().filter(|one| !one.files.is_empty()) else {
             return Ok(false);
@@ -810,9 +823,7 @@ impl ArchiveWriter for Archive {
         self.archives.profile.pass(Fault::Write)?;
         report(progress, Step::Writing)?;
         let bytes = database.1 + files.1;
-        if self.archives.beside.is_some() {
-            self.archives.profile.check_backup_room(bytes)?;
-        }
+        self.archives.profile.check_backup_room(bytes)?;
         let database = read_section(database)?;
         let files = read_section(files)?;
         self.sealed = Some(Sealed {
@@ -840,11 +851,12 @@ impl ArchiveWriter for Archive {
         Ok(Some(contents))
     }
 
-    fn publish(self: Box<Self>) -> Result<(), Failure> {
+    fn publish(&mut self) -> Result<(), Failure> {
         self.archives.profile.pass(Fault::PublishArchive)?;
         self.check()?;
-        let sealed = self.sealed.expect("it was written");
-        lock(&self.archives.files).insert(self.file, sealed);
+        let sealed = self.sealed.take().expect("it was written");
+        lock(&self.archives.files).insert(self.file.clone(), sealed);
+        self.may_replace = true;
         Ok(())
     }
 }

@@ -25,8 +25,9 @@ use crate::{
     ports::{SecretBytes, SecretName, SecretVault, Source, VaultError},
 };
 
-/// The minimum length, in characters, of a new passphrase that is given in a request or in the desktop app.
-const PASSPHRASE_CHARS_MIN: usize = 12;
+/// The minimum length, in characters, of a new passphrase for something that leaves the machine, and of any that is
+/// chosen in the desktop app.
+pub const PASSPHRASE_CHARS_MIN: usize = 12;
 
 /// Contexts for BLAKE3 `derive_key` over the root secret, one per derived key.
 pub mod label {
@@ -167,9 +168,12 @@ pub async fn load_identity(vault: &dyn SecretVault) -> Result<SecretBytes, Failu
 ///
 /// # Errors
 /// [`KeyProblem::WeakPassphrase`].
-pub fn check_new_passphrase(passphrase: &str) -> Result<(), Failure> {
+pub fn check_new_passphrase(passphrase: impl AsRef<[u8]>) -> Result<(), Failure> {
     let chars_min = PASSPHRASE_CHARS_MIN;
-    if passphrase.chars().count() < chars_min {
+    // A passphrase file may hold random bytes. Each byte that is not text counts as a character.
+    let chunks = passphrase.as_ref().utf8_chunks();
+    let chars = chunks.map(|chunk| chunk.valid().chars().count() + chunk.invalid().len());
+    if chars.sum::<usize>() < chars_min {
         Err(KeyProblem::WeakPassphrase { chars_min }.into())
     } else {
         Ok(())

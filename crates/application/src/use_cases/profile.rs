@@ -22,7 +22,7 @@ use crate::{
     catalogue::failure::Failure,
     ports::{
         BackupGroup, EventStore, FileRecord, FileUse, FileUseQuery, SecretBytes, SecretVault,
-        TopicBook,
+        TopicBook, UsedBy,
     },
     use_cases::{keys::ProfileKeys, operations::Progress},
     views::BackupView,
@@ -108,6 +108,13 @@ pub trait ProfileFiles: Send + Sync {
 
     /// Begins a database that will replace the profile's.
     fn stage_database(&self) -> Box<dyn StagedDatabase>;
+
+    /// Begins a database that is only read, and never published. It changes nothing in the profile, and needs neither
+    /// its lock nor that it exists.
+    ///
+    /// # Errors
+    /// If the disk fails.
+    fn stage_scratch_database(&self) -> Result<Box<dyn StagedDatabase>, Failure>;
 
     /// Opens the database for writing, and creates it if it is absent. No node runs. The caller closes
     /// the store.
@@ -221,6 +228,9 @@ pub struct FileCensus {
     /// This leaves out the files of deleted posts, those that the user told kukuri to forget, and those of overwritten
     /// key-value entries unless the user chose to keep them.
     pub named: BTreeSet<FileId>,
+    /// Those of `named` that belong to a post or a current value. This leaves out the photos of people and topics,
+    /// which stay named after they were replaced.
+    pub attached: BTreeSet<FileId>,
     /// The private topics, joined or left.
     pub private: BTreeSet<TopicId>,
 }
@@ -243,10 +253,12 @@ impl FileCensus {
         let kept = records.iter().filter(|record| record.is_kept);
         let kept = BTreeSet::from_iter(kept.map(|record| record.key));
         let mut named = BTreeSet::new();
+        let mut attached = BTreeSet::new();
         for one in &uses {
             let counts = !one.is_overwritten || kept.contains(&one.key);
             if counts && !forgotten.contains(&one.key.file.hash().0) {
                 named.insert(one.key.file);
+                attached.extend((one.by != UsedBy::Photo).then_some(one.key.file));
             }
         }
         uses.retain(|one| one.author == author);
@@ -255,6 +267,7 @@ impl FileCensus {
             records,
             own_uses: uses,
             named,
+            attached,
             private: private.into_iter().map(|(topic, _)| topic).collect(),
         })
     }

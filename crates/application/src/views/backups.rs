@@ -1,7 +1,7 @@
 //! The views of backups: one that was made, the state of automatic ones, and what a restore finds and brings back.
 //!
 //! A backup holds the database and the keys. Of the attached files it holds the user's *own* and those that they have
-//! marked as *kept*, and on request all others too.
+//! marked as *kept*, all of private topics, and on request all others too.
 
 use kukuri_domain::{DeviceId, FileId, PeerId, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};

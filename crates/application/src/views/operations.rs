@@ -26,7 +26,7 @@ pub struct OperationView {
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum OperationKind {
-    /// It makes a backup.
+    /// It makes or checks a backup.
     Backup,
     /// It adds a device.
     Pairing,
@@ -89,6 +89,11 @@ pub enum OperationResult {
     Backup {
         /// The backup.
         backup: BackupView,
+    },
+    /// The backup opens, and has all its files.
+    BackupCheck {
+        /// What it holds.
+        backup: super::OpenedBackupView,
     },
     /// The new device was added to the user's account.
     Pairing {

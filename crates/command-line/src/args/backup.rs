@@ -11,14 +11,13 @@ use super::after_help::{AfterHelp, Examples, Text};
 
 pub(super) const BACKUP_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "The file holds your account, the keys of your private topics, the whole database, and those files on\n\
-         this device that you sent from any device or keep. A passphrase protects it. You can make a backup while\n\
+        "The file holds your account, the keys and files of your private topics, the whole database, and the files\n\
+         that you sent or keep. A passphrase of at least 12 characters protects it. You can make a backup while\n\
          your node runs. kukuri reads the file back before it says that it is done, names each key that the file\n\
          lacks, and counts the files that it leaves out. The file does not hold config.toml.",
-        "バックアップには、あなたのアカウント、非公開トピックの鍵、データベース全体と、このデバイスにあるファイルのうち\n\
-         自分が送信したもの（どのデバイスからでも）と残すと決めたものが入り、パスフレーズで暗号化されます。ノードが動いて\n\
-         いる間も作れます。kukuri は読み返してから、できたと伝えます。入っていない鍵と、入れなかったファイルの数も\n\
-         知らせます。config.toml は入りません。",
+        "バックアップには、あなたのアカウント、非公開トピックの鍵とファイル、データベース全体と、自分が送信したファイルや\n\
+         残すと決めたファイルが入り、12 文字以上のパスフレーズで暗号化されます。ノードが動いている間も作れます。kukuri は\n\
+         読み返してから、できたと伝えます。入っていない鍵と、入れなかったファイルの数も知らせます。config.toml は入りません。",
     ),
     Text(
         "With --auto, your node writes DATE.backup into a subfolder every day, and again when you get a new key.\n\
@@ -31,7 +30,8 @@ pub(super) const BACKUP_EXAMPLES: AfterHelp = AfterHelp(&[
         "kukuri backup --auto --undo",
         "kukuri backup /media/usb/kukuri.backup",
         "kukuri backup kukuri.backup --passphrase-file ~/.export-passphrase",
-        "kukuri backup kukuri.backup --passphrase-file ~/.export-passphrase --yes --all-files",
+        "kukuri backup kukuri.backup --passphrase-file ~/.export-passphrase --yes",
+        "kukuri backup --check kukuri.backup --passphrase-file ~/.export-passphrase",
     ]),
 ]);
 
@@ -44,6 +44,10 @@ pub(super) const RESTORE_EXAMPLES: AfterHelp = AfterHelp(&[
         "kukuri はプロファイルを上書きしません。新しいプロファイルを指定してください。バックアップのアカウント、トピック、\n\
          メッセージを受け継ぎ、デバイスの鍵は新しくなります。なくしたデバイスは、--lost で外すまで非公開トピックを読めます。\n\
          ターミナルで実行すると kukuri が尋ねます。その後は kukuri device list のチェックリストに従ってください。",
+    ),
+    Text(
+        "To try a backup, use 'kukuri backup --check'. To read an old one, use 'kukuri export --backup'.",
+        "バックアップを試すには kukuri backup --check、古いバックアップを読むには kukuri export --backup を使います。",
     ),
     Examples(&[
         "kukuri restore /media/usb/",
@@ -75,8 +79,15 @@ pub struct BackupArgs {
         "The file to write, which only you can read; - is standard output",
         "書き出すファイル。自分だけが読める。- は標準出力",
     ))]
-    #[arg(required_unless_present_any = ["auto", "no_reminders"])]
+    #[arg(required_unless_present_any = ["auto", "no_reminders", "check"])]
     pub file: Option<PathBuf>,
+    #[arg(help = pick(
+        "Make no backup, but read this one, or the newest in this folder, to see that it could be restored",
+        "バックアップは作らず、このバックアップ（フォルダーなら最新のもの）を読んで、復元できることを確かめる",
+    ))]
+    #[arg(long, value_name = "BACKUP")]
+    #[arg(conflicts_with_all = ["file", "auto", "undo", "no_reminders", "yes", "all_files", "allow_fewer_files"])]
+    pub check: Option<PathBuf>,
     #[arg(help = pick(
         "Make a backup into this folder now, and every day while your node runs",
         "このフォルダーに今すぐバックアップを作り、ノードが動いている間は毎日作る",
@@ -103,8 +114,8 @@ pub struct BackupArgs {
     #[arg(long)]
     pub yes: bool,
     #[arg(help = pick(
-        "Include everybody's files that are on this device, not only your own and the kept ones",
-        "自分のファイルと残すファイルだけでなく、このデバイスにある全員のファイルを入れる",
+        "Also include other people's files in public topics, as far as they are on this device",
+        "このデバイスにある、公開トピックのほかの人のファイルも入れる",
     ))]
     #[arg(long)]
     pub all_files: bool,

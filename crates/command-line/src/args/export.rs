@@ -27,6 +27,7 @@ pub(super) const EXPORT_EXAMPLES: AfterHelp = AfterHelp(&[
     Examples(&[
         "kukuri export lobby lobby-pages",
         "kukuri export --all all-pages",
+        "kukuri export --all old-pages --backup /media/usb/kukuri.backup",
         "kukuri kv import lobby lobby-pages/values.jsonl --files lobby-pages/values",
     ]),
 ]);
@@ -45,4 +46,17 @@ pub struct ExportTopicsArgs {
     ))]
     #[arg(long)]
     pub all: bool,
+    #[arg(help = pick(
+        "Export from this backup, or the newest in this folder, without restoring it",
+        "このバックアップ（フォルダーなら最新のもの）から、復元せずにエクスポートする",
+    ))]
+    #[arg(long, value_name = "BACKUP")]
+    pub backup: Option<PathBuf>,
+    #[arg(help = pick(
+        "File whose first line is the passphrase of the backup; without it, kukuri asks on the \
+         terminal",
+        "最初の行がバックアップのパスフレーズであるファイル。省略するとターミナルで尋ねる",
+    ))]
+    #[arg(long, value_name = "FILE", requires = "backup")]
+    pub passphrase_file: Option<PathBuf>,
 }

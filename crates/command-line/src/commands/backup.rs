@@ -9,7 +9,7 @@ pub(super) mod unused;
 use std::{collections::BTreeSet, path::Path, sync::Arc};
 
 use kukuri_application::{
-    backup::{self, Replace, Restore},
+    backup::{self, ArchiveReader, Replace, Restore},
     catalogue::problems::BackupProblem,
     views::{BackupView, EarlierDeviceView, Loss},
 };
@@ -26,7 +26,7 @@ use kukuri_terminal::{
     text,
 };
 use kukuri_wiring::{
-    Access, Need, Reason,
+    Access, Need, Place, Reason,
     archive::{BackupInput, BackupOutput, auto_backups},
     user_file,
 };
@@ -47,6 +47,10 @@ pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Fail
     let place = place_of(args)?;
     log_beside(args, &place)?;
     let console = Console::of_process(args.json);
+    if let Some(file) = &options.check {
+        let archive = open(console, file, options.passphrase_file.as_deref())?;
+        return Box::pin(check(place, console, archive)).await;
+    }
     if options.no_reminders {
         auto_backups(&place).decline()?;
         return console.answer(&json!({ "reminders": false }), |_| {
@@ -78,9 +82,7 @@ pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Fail
             ))
             .await;
         }
-        (None, file) => file
-            .as_deref()
-            .expect("the arguments have one of the three"),
+        (None, file) => file.as_deref().expect("the arguments have one of the four"),
     };
     let file = in_home_folder(user_file::dash_as_output(file));
     let is_stream = user_file::is_stream(&file);
@@ -138,6 +140,44 @@ pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Fail
     Ok(())
 }
 
+/// `kukuri backup --check`
+async fn check(
+    place: Place,
+    console: Console,
+    archive: Box<dyn ArchiveReader>,
+) -> Result<(), Failure> {
+    let clock = Arc::new(SystemClock::start());
+    let opened = watched(console, &StopGuard::watch()?, async |progress| {
+        backup::check(Arc::new(place), archive, clock, progress).await
+    })
+    .await?;
+    console.answer(&opened, |opened| {
+        console.render(opened.author.pubkey).backup_checked(opened)
+    })
+}
+
+/// Opens the backup that the user has named: a file, a folder, or `-` for standard input.
+pub(super) fn open(
+    console: Console,
+    file: &Path,
+    passphrase_file: Option<&Path>,
+) -> Result<Box<dyn ArchiveReader>, Failure> {
+    let file = in_home_folder(file);
+    let input = if file == Path::new("-") {
+        let stream = take_standard_input().map_err(|error| {
+            Failure::new(
+                Code::Usage,
+                input::unreadable(&input::standard_input(), &error),
+            )
+        })?;
+        BackupInput::from_stream(&input::standard_input().en, stream)?
+    } else {
+        BackupInput::open(&file)?
+    };
+    let source = passphrase_from(console, passphrase_file, &file, Reason::Backup);
+    Ok(input.with_passphrase(source))
+}
+
 /// Whether the user lets go of a file that is there; there is nothing to ask about a new one.
 async fn may_replace(file: &Path) -> Result<bool, Failure> {
     if !user_file::is_occupied(file) {
@@ -171,25 +211,8 @@ pub async fn restore(args: &ProfileArgs, options: &RestoreArgs) -> Result<(), Fa
     // Before anything is made for the profile.
     let checked = backup::check_restorable(&place, Replace::Never).await;
     unused::or_set_aside(&place, checked).await?;
-    let input = if file == Path::new("-") {
-        let stream = take_standard_input().map_err(|error| {
-            Failure::new(
-                Code::Usage,
-                input::unreadable(&input::standard_input(), &error),
-            )
-        })?;
-        BackupInput::from_stream(&input::standard_input().en, stream)?
-    } else {
-        BackupInput::open(&file)?
-    };
+    let archive = open(console, &file, options.passphrase_file.as_deref())?;
     let lock = hold(args, &place).await?;
-    let source = passphrase_from(
-        console,
-        options.passphrase_file.as_deref(),
-        &file,
-        Reason::Backup,
-    );
-    let archive = input.with_passphrase(source);
     let profile = Arc::new(place);
     let clock = Arc::new(SystemClock::start());
     let restore = watched(console, &StopGuard::watch()?, async |progress| {

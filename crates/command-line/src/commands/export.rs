@@ -19,7 +19,7 @@ use kukuri_terminal::{
 use kukuri_wiring::Access;
 use tokio::time::sleep;
 
-use super::{progress, unless_interrupted};
+use super::{backup, progress, unless_interrupted};
 use crate::{
     access::{log_beside, place_of},
     args::{ExportTopicsArgs, ProfileArgs},
@@ -50,13 +50,22 @@ pub async fn run(args: &ProfileArgs, options: &ExportTopicsArgs) -> Result<(), F
     log_beside(args, &place)?;
     let console = Console::of_process(args.json);
     let guard = StopGuard::watch()?;
-    let access = Box::pin(Access::read_only(&place)).await?;
+    let access = match &options.backup {
+        Some(file) => {
+            let archive = backup::open(console, file, options.passphrase_file.as_deref())?;
+            let opening = progress::watched(console, &guard, async |progress| {
+                Access::of_backup(&place, archive, progress).await
+            });
+            Box::pin(opening).await?
+        }
+        None => Box::pin(Access::read_only(&place)).await?,
+    };
     let shown = Cell::new(ProgressView::default());
     let line = || progress::line(shown.get()).unwrap_or_default();
     let work = export(&access, topic, &folder, &guard, &shown);
     let exported = progress::drawn(console, line, work).await;
     let closed = access.close().await;
-    report(console, &exported?).and(closed)
+    report(console, &exported?, options).and(closed)
 }
 
 async fn export(
@@ -82,7 +91,11 @@ async fn export(
     }
 }
 
-fn report(console: Console, export: &ExportView) -> Result<(), Failure> {
+fn report(
+    console: Console,
+    export: &ExportView,
+    options: &ExportTopicsArgs,
+) -> Result<(), Failure> {
     console.answer(export, |export| {
         say!(
             "exported {messages}, {files} and {values} of {topics}\nopen {index}",
@@ -97,7 +110,7 @@ fn report(console: Console, export: &ExportView) -> Result<(), Failure> {
     for note in export.notes() {
         console.remark(&language::chosen(note));
     }
-    if export.missing_files > 0 {
+    if export.missing_files > 0 && options.backup.is_none() {
         console.remark(&say!(
             "To fetch the missing files for another export (unmute any muted sender first): kukuri file keep TOPIC",
             "足りないファイルを取得してからやり直すには（送った人をミュートしていれば、先に解除してください）: kukuri file keep TOPIC"

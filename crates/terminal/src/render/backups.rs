@@ -5,15 +5,15 @@ use kukuri_application::{
     catalogue::Words,
     erase::{ErasePreview, ErasedView},
     views::{
-        AutoBackupView, BackupFilesView, BackupView, EarlierDeviceView, FileTotal, KeyKind,
-        MissingKeyView, OwnDevicesView, RestoredView,
+        AuthorView, AutoBackupView, BackupFilesView, BackupView, EarlierDeviceView, FileTotal,
+        KeyKind, MissingKeyView, OpenedBackupView, OwnDevicesView, RestoredView,
     },
 };
 use kukuri_domain::{PeerId, TopicName, UnixMs};
 use kukuri_node::{Failure, size::size_text};
 
 use super::{
-    Render,
+    Render, counted,
     figures::{duration, table},
 };
 use crate::{
@@ -171,6 +171,22 @@ pub fn files_only_on(device: &str, files: Option<FileTotal>) -> Option<String> {
     ))
 }
 
+/// The warning about the owner keys that may be lost with another device, if there are any.
+pub fn owner_keys_only_on(device: &str, topics: &[TopicName]) -> Option<String> {
+    (!topics.is_empty()).then(|| {
+        say!(
+            "The owner keys of {topics} may exist only on {device}. Without them nobody can name admins there.\n\
+             If you still have that device, move each key first. There: kukuri topic owner TOPIC --output FILE\n\
+             Then keep the file, or bring the key here: kukuri topic owner TOPIC --from FILE",
+            "{topics} の所有者の鍵は、{device} にしかないかもしれません。鍵がないと、誰も管理者を決められません。\n\
+             そのデバイスが手元にあれば、先に鍵を移してください。そちらで: kukuri topic owner TOPIC --output FILE\n\
+             ファイルは保管するか、このデバイスに取り込みます: kukuri topic owner TOPIC --from FILE",
+            topics = named(topics),
+            device = device
+        )
+    })
+}
+
 /// The number and the size of some files; `None` for no file.
 fn figures(total: FileTotal) -> Option<(usize, String)> {
     (total.count > 0).then(|| (total.count, size_text(total.bytes)))
@@ -316,22 +332,43 @@ pub(super) fn named(topics: &[TopicName]) -> String {
     topics.join(", ")
 }
 
+fn account(author: &AuthorView) -> String {
+    match &author.name {
+        Some(name) => text::one_line(name),
+        None => author.pubkey.npub(),
+    }
+}
+
 impl<Tz: TimeZone> Render<Tz> {
-    /// `kukuri restore`
-    pub fn restored(&self, restored: &RestoredView) -> String {
-        let at = match self.local(restored.made_at) {
+    /// `kukuri backup --check`
+    pub fn backup_checked(&self, opened: &OpenedBackupView) -> String {
+        let mut lines = vec![say!(
+            "{file} can be restored\nit has the account of {who}, with {messages} in {topics}, up to {time}",
+            "{file} は復元できます\n{who} のアカウントと、{time} までの内容（{topics}、{messages}）が入っています",
+            file = text::one_line(&opened.file),
+            who = account(&opened.author),
+            messages = counted::posts(opened.posts),
+            topics = counted::topics(opened.topics.into()),
+            time = self.backup_time(opened.made_at)
+        )];
+        lines.extend(backup_files(opened.files.as_ref()));
+        lines.join("\n")
+    }
+
+    fn backup_time(&self, made_at: UnixMs) -> String {
+        match self.local(made_at) {
             Some(at) => at.naive_local().format("%Y-%m-%d %H:%M").to_string(),
             None => "-".to_owned(),
-        };
-        let who = match &restored.author.name {
-            Some(name) => text::one_line(name),
-            None => restored.author.pubkey.npub(),
-        };
+        }
+    }
+
+    /// `kukuri restore`
+    pub fn restored(&self, restored: &RestoredView) -> String {
         let mut lines = vec![say!(
             "you are {who} again, with everything up to {time}",
             "{who} に戻りました。{time} までのすべてがあります",
-            who = who,
-            time = at
+            who = account(&restored.author),
+            time = self.backup_time(restored.made_at)
         )];
         lines.extend(backup_files(restored.files.as_ref()));
         if restored

@@ -11,6 +11,7 @@ use std::{
 use kukuri_application::{
     backup::ArchiveWriter,
     catalogue::problems::BackupProblem,
+    keys::check_new_passphrase,
     operations::Progress,
     ports::{BackupContents, BackupKey},
     views::Step,
@@ -35,9 +36,9 @@ pub struct BackupOutput {
     /// The files of the profile itself, which a backup must not replace.
     own_files: [PathBuf; 2],
     source: PassphraseSource,
-    /// The key of an automatic backup, which needs no passphrase.
-    key: Option<BackupKey>,
-    open: Option<(Output, Seal)>,
+    /// The key of an automatic backup, or the passphrase once `begin` has obtained it.
+    seal: Option<Seal>,
+    output: Option<Output>,
 }
 
 /// What seals the backup.
@@ -68,15 +69,15 @@ impl BackupOutput {
             may_replace,
             own_files: [home.database(), home.vault()],
             source,
-            key: None,
-            open: None,
+            seal: None,
+            output: None,
         }
     }
 
     /// Names the file of an automatic backup, which replaces whatever has its name. No link is followed.
     pub(super) fn with_key(home: &Home, path: PathBuf, key: BackupKey) -> Self {
         Self {
-            key: Some(key),
+            seal: Some(Seal::Key(key)),
             ..Self::new(home, path, true, PassphraseSource::Nobody)
         }
     }
@@ -86,8 +87,78 @@ impl BackupOutput {
             io::ErrorKind::AlreadyExists => {
                 BackupProblem::BackupExists { file: self.name() }.into()
             }
+            // FAT32, which many USB drives have, takes no file above 4 GiB.
+            io::ErrorKind::FileTooLarge => {
+                let error = io::Error::new(io::ErrorKind::StorageFull, error.to_string());
+                not_written(&self.path, &error)
+            }
             _ => not_written(&self.path, error),
         }
+    }
+
+    fn seal(&self) -> &Seal {
+        self.seal.as_ref().expect("`begin` comes first")
+    }
+
+    /// Obtains the passphrase. One that opens the backup which is being replaced is not new, and may be short.
+    fn choose_passphrase(&self) -> Result<Seal, Failure> {
+        let passphrase = self.source.for_creating().map_err(|error| {
+            keys::of_passphrase(
+                &error,
+                words!(
+                    "the backup needs a passphrase",
+                    "バックアップにはパスフレーズが必要です"
+                ),
+            )
+        })?;
+        let seal = Seal::Passphrase(passphrase.clone());
+        let opens = || self.open_replaced().and_then(|it| seal.unlock(it)).is_ok();
+        match check_new_passphrase(passphrase.into_bytes()) {
+            Err(weak) if !opens() => Err(weak),
+            _ => Ok(seal),
+        }
+    }
+
+    fn open_output(&mut self) -> Result<(), Failure> {
+        // Free the room of an earlier attempt first.
+        self.output = None;
+        let is_automatic = matches!(self.seal, Some(Seal::Key(_)));
+        if let (true, Some(folder)) = (is_automatic, self.path.parent()) {
+            refuse_link(folder)?;
+        }
+        let output = if is_automatic {
+            StagedFile::create_in_place(self.path.clone()).map(Output::File)
+        } else if user_file::is_stream(&self.path) {
+            user_file::open_stream(&self.path).map(Output::Stream)
+        } else {
+            StagedFile::create(&self.path).map(Output::File)
+        };
+        let output = output.map_err(|error| self.failure(&error))?;
+        if matches!(&output, Output::Stream(stream) if stream.is_terminal()) {
+            return Err(BackupProblem::BackupToTerminal.into());
+        }
+        self.output = Some(output);
+        Ok(())
+    }
+
+    /// Reads the header of the backup that `publish` would replace.
+    fn open_replaced(&self) -> Result<SealedBackup<BufReader<File>>, BackupError> {
+        let path = &self.path;
+        if !path.is_file() || user_file::is_stream(path) || user_file::is_open_database(path) {
+            return Err(BackupError::NotABackup);
+        }
+        let file = File::open(path)?;
+        let bytes = file.metadata()?.len();
+        SealedBackup::read(BufReader::new(file), Some(bytes))
+    }
+
+    /// Whether the disk is known to have less room than `bytes`. Some network file systems always report none.
+    fn lacks_room(&self, bytes: u64) -> bool {
+        let Some(Output::File(staged)) = &self.output else {
+            return false;
+        };
+        let free = kukuri_infra_files::free_bytes(staged.folder());
+        free.is_some_and(|free| (1..bytes).contains(&free))
     }
 }
 
@@ -113,35 +184,17 @@ impl ArchiveWriter for BackupOutput {
     }
 
     fn begin(&mut self) -> Result<(), Failure> {
-        let secret = match self.key.clone() {
-            Some(key) => Ok(Seal::Key(key)),
-            None => self.source.for_creating().map(Seal::Passphrase),
-        };
-        let secret = secret.map_err(|error| {
-            keys::of_passphrase(
-                &error,
-                words!(
-                    "the backup needs a passphrase",
-                    "バックアップにはパスフレーズが必要です"
-                ),
-            )
-        })?;
-        if let (Some(_), Some(folder)) = (&self.key, self.path.parent()) {
-            refuse_link(folder)?;
+        if self.seal.is_none() {
+            self.seal = Some(self.choose_passphrase()?);
         }
-        let output = if self.key.is_some() {
-            StagedFile::create_in_place(self.path.clone()).map(Output::File)
-        } else if user_file::is_stream(&self.path) {
-            user_file::open_stream(&self.path).map(Output::Stream)
-        } else {
-            StagedFile::create(&self.path).map(Output::File)
-        };
-        let output = output.map_err(|error| self.failure(&error))?;
-        if matches!(&output, Output::Stream(stream) if stream.is_terminal()) {
-            return Err(BackupProblem::BackupToTerminal.into());
+        self.open_output()
+    }
+
+    fn restart(&mut self) -> Result<bool, Failure> {
+        if matches!(self.output, Some(Output::Stream(_))) {
+            return Ok(false);
         }
-        self.open = Some((output, secret));
-        Ok(())
+        self.open_output().map(|()| true)
     }
 
     fn read_replaced(
@@ -149,20 +202,12 @@ impl ArchiveWriter for BackupOutput {
         mut files: &mut dyn Write,
         progress: &Progress,
     ) -> Result<bool, Failure> {
-        let Some((Output::File(_), secret)) = &self.open else {
-            return Ok(false);
-        };
-        if !self.path.is_file() || user_file::is_open_database(&self.path) {
-            return Ok(false);
-        }
         let mut read = || {
-            let file = File::open(&self.path)?;
-            let bytes = file.metadata()?.len();
-            let sealed = SealedBackup::read(BufReader::new(file), Some(bytes))?;
+            let sealed = self.open_replaced()?;
             if !sealed.has_files() {
                 return Ok(false);
             }
-            let open = secret.unlock(sealed)?;
+            let open = self.seal().unlock(sealed)?;
             let total = open.data_bytes();
             let report = &mut |done| progress.report(Step::Checking, done, total);
             open.copy_data(&mut io::sink(), &mut files, report)?;
@@ -180,6 +225,20 @@ impl ArchiveWriter for BackupOutput {
         })
     }
 
+    fn read_replaced_database(
+        &self,
+        mut database: &mut dyn Write,
+        progress: &Progress,
+    ) -> Result<(), Failure> {
+        let mut read = || {
+            let open = self.seal().unlock(self.open_replaced()?)?;
+            let total = open.data_bytes();
+            let report = &mut |done| progress.report(Step::Checking, done, total);
+            open.copy_database(&mut database, report)
+        };
+        read().map_err(|error| not_opened(&self.name(), &error))
+    }
+
     fn write(
         &mut self,
         contents: &BackupContents,
@@ -187,8 +246,11 @@ impl ArchiveWriter for BackupOutput {
         (mut files, files_bytes): (&mut dyn Read, u64),
         progress: &Progress,
     ) -> Result<u64, Failure> {
-        let (output, secret) = self.open.as_ref().expect("`begin` comes before `write`");
-        let file = match output {
+        // Do not spend hours on filling a disk that is too small for the files.
+        if files_bytes > 0 && self.lacks_room(database_bytes + files_bytes) {
+            return Err(self.failure(&io::ErrorKind::StorageFull.into()));
+        }
+        let file = match self.output.as_ref().expect("`begin` comes first") {
             Output::Stream(stream) => stream,
             Output::File(staged) => staged.file(),
         };
@@ -196,7 +258,7 @@ impl ArchiveWriter for BackupOutput {
         let database = (&mut database, database_bytes);
         let files = (&mut files, files_bytes);
         let report = &mut |done| progress.report(Step::Writing, done, database_bytes + files_bytes);
-        let written = match secret {
+        let written = match self.seal() {
             Seal::Passphrase(passphrase) => {
                 let sealing = (passphrase, KdfCost::PRODUCTION);
                 write_backup(&mut out, sealing, contents, database, files, report)
@@ -222,7 +284,7 @@ impl ArchiveWriter for BackupOutput {
         mut files: &mut dyn Write,
         progress: &Progress,
     ) -> Result<Option<BackupContents>, Failure> {
-        let Some((Output::File(staged), secret)) = &self.open else {
+        let Some(Output::File(staged)) = &self.output else {
             return Ok(None);
         };
         let mut file = staged.file();
@@ -230,7 +292,7 @@ impl ArchiveWriter for BackupOutput {
             file.rewind()?;
             let bytes = file.metadata()?.len();
             let sealed = SealedBackup::read(BufReader::new(file), Some(bytes))?;
-            let open = secret.unlock(sealed)?;
+            let open = self.seal().unlock(sealed)?;
             let contents = open.contents.clone();
             let total = open.data_bytes();
             let report = &mut |done| progress.report(Step::Checking, done, total);
@@ -243,11 +305,13 @@ impl ArchiveWriter for BackupOutput {
         })
     }
 
-    fn publish(mut self: Box<Self>) -> Result<(), Failure> {
-        let Some((Output::File(staged), _)) = self.open.take() else {
+    fn publish(&mut self) -> Result<(), Failure> {
+        let Some(Output::File(staged)) = self.output.take() else {
             return Ok(());
         };
         let published = staged.publish(self.may_replace);
-        published.map_err(|error| self.failure(&error))
+        published.map_err(|error| self.failure(&error))?;
+        self.may_replace = true;
+        Ok(())
     }
 }

@@ -12,7 +12,7 @@ use std::{
 use kukuri_application::catalogue::problems::BackupProblem;
 use kukuri_node::{Failure, Home, IdentityFile};
 
-use super::{loss::DAMAGED, stored_files};
+use super::{loss::DAMAGED, scratch::is_scratch, stored_files};
 use crate::{archive::remove_auto_settings, browsers::SESSIONS_FILE, user_file::not_written};
 
 /// What SQLite, the check for room and the spare room put beside a database.
@@ -48,6 +48,8 @@ pub(super) fn delete(home: &Home, has_vault: bool) -> Result<Vec<String>, Failur
         let name = path.file_name().and_then(|name| name.to_str());
         if name.is_some_and(is_beside_database) {
             remove_file(&path)?;
+        } else if is_scratch(&path) {
+            fs::remove_dir_all(&path).map_err(|error| not_erased(&path, &error))?;
         }
     }
     remove_file(&home.control_socket())?;

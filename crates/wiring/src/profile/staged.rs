@@ -18,7 +18,7 @@ use kukuri_application::{
 use kukuri_infra_db::{Database, NamesFile, OpenOptions, bring_up_to_date};
 use kukuri_node::{Failure, Home, home, platform::SystemClock};
 
-use super::{loss, store_error, stored_files::Staging};
+use super::{Scratch, loss, store_error, stored_files::Staging};
 
 /// The endings of a database's files: the database, its log and its shared memory.
 const ENDINGS: [&str; 3] = ["", "-wal", "-shm"];
@@ -33,6 +33,8 @@ pub(super) struct Staged {
     home: Home,
     /// Whether the profile has keys and no database.
     lacks_database: bool,
+    /// The temporary folder of a database that is only read.
+    scratch: Option<Scratch>,
 }
 
 impl Staged {
@@ -52,7 +54,14 @@ impl Staged {
             files,
             home: home.clone(),
             lacks_database,
+            scratch: None,
         }
+    }
+
+    pub(super) fn in_scratch(scratch: Scratch) -> Self {
+        let mut staged = Self::begin(&scratch.home, false);
+        staged.scratch = Some(scratch);
+        staged
     }
 
     fn file(&mut self) -> io::Result<&File> {

@@ -83,6 +83,7 @@ type DeviceCommands =
   | "move_owner_key"
   | "use_owner_key"
   | "choose_file"
+  | "backup.check"
   | "backup.start"
   | "export.start"
   | "open_backup"
@@ -273,6 +274,14 @@ export function deviceAnswers(world: World): Answers {
       };
       const started = start("backup");
       finish(started.id, "backup", { kind: "backup", backup: world.backup });
+      return started;
+    },
+    "backup.check": ({ file }) => {
+      const started = start("backup");
+      const counts = { topics: 7, private_topics: 2, posts: 18_204 };
+      const made_at = new Date().toISOString();
+      const backup = { file, author: world.own, made_at, devices: [], ...counts };
+      finish(started.id, "backup", { kind: "backup_check", backup });
       return started;
     },
     "export.start": ({ folder }) => {

@@ -20,6 +20,7 @@ import { useDevices } from "../../stores/devices/devices";
 import { useToasts } from "../../stores/app/toasts";
 import { BackupFiles } from "../files/BackupFiles";
 import { AutoBackups } from "./AutoBackups";
+import { CheckBackup } from "./CheckBackup";
 import { useBackupPassphrase } from "./useBackupPassphrase";
 
 /** From this age on a backup is told in ochre. */
@@ -37,6 +38,7 @@ export function Backup() {
     <>
       <LastBackup auto={auto} />
       <AutoBackups auto={auto} onChange={reload} />
+      <CheckBackup suggested={auto?.folder ?? ""} />
     </>
   );
 }
@@ -122,7 +124,6 @@ function LastBackup({ auto }: { auto: AutoBackupView | null }) {
       {isMaking ? (
         <MakeBackup
           suggested={backups?.suggested ?? ""}
-          hadAllFiles={auto === null && last?.files?.others !== undefined}
           onEnd={() => {
             setMaking(false);
             void load();
@@ -133,15 +134,16 @@ function LastBackup({ auto }: { auto: AutoBackupView | null }) {
   );
 }
 
-type MakeBackupProps = { suggested: string; hadAllFiles: boolean; onEnd: () => void };
+type MakeBackupProps = { suggested: string; onEnd: () => void };
 
-function MakeBackup({ suggested, hadAllFiles, onEnd }: MakeBackupProps) {
+function MakeBackup({ suggested, onEnd }: MakeBackupProps) {
   const t = useText();
   const { isBusy, error, ask, forget } = useAsking();
   const { progress, run, cancel } = useOperation();
   const [file, setFile] = useState(suggested);
-  const [hasAllFiles, setAllFiles] = useState(hadAllFiles);
+  const [hasAllFiles, setAllFiles] = useState(false);
   const isWeak = error?.problem.kind === "weak_passphrase";
+  const isPartial = error?.problem.kind === "backup_without_others_files";
   const { passphrase, isRepeated, fields } = useBackupPassphrase(isWeak, forget);
   const make = async () => {
     if (!isRepeated()) return;
@@ -172,7 +174,9 @@ function MakeBackup({ suggested, hadAllFiles, onEnd }: MakeBackupProps) {
       <Tick isOn={hasAllFiles} onChange={setAllFiles}>
         {t.files.backup.all}
       </Tick>
-      {error === null || isWeak ? null : <ErrorNotice error={error} title={t.devices.notMade} />}
+      {error === null || isWeak ? null : (
+        <ErrorNotice error={error} title={isPartial ? t.devices.partlyMade : t.devices.notMade} />
+      )}
       <div className="device-buttons">
         <Button look="main" type="submit" aria-busy={isBusy} disabled={passphrase === ""}>
           {t.devices.make}

@@ -58,6 +58,21 @@ describe("one's own devices", () => {
     page.getByText(/had the owner key, which cannot be revoked/);
   });
 
+  it("name the owner keys that would be lost with them", async () => {
+    const { user, page } = await openGroup("devices");
+    await user.click(await page.findByRole("button", { name: `Remove ${PHONE}` }));
+    expect(dialog().queryByText(/^The owner keys of/)).toBeNull();
+    act(() => {
+      useDevices.setState(({ view }) => ({
+        view: view && {
+          ...view,
+          devices: view.devices.map((one) => ({ ...one, only_owner_keys: ["北村家"] })),
+        },
+      }));
+    });
+    dialog().getByText(/^The owner keys of .北村家. may exist only on that device.*Move to a file/);
+  });
+
   it("that were wiped leave nothing to do, and are not asked about owner keys", async () => {
     const { user, mock, page } = await openGroup("devices");
     await user.click(await page.findByRole("button", { name: `Remove ${PHONE}` }));
@@ -367,6 +382,21 @@ describe("a backup", () => {
     ]);
     await user.click(page.getByRole("button", { name: "Switch off" }));
     await page.findByText("They are off.");
+  });
+
+  it("is checked with its passphrase", async () => {
+    const { user, mock, page } = await openGroup("devices");
+    await user.click(await page.findByRole("button", { name: "Check a backup" }));
+    await user.type(page.getByRole("textbox", { name: "Backup file or folder" }), "/media/usb");
+    mock.failNext("backup.check", "wrong_passphrase");
+    await user.type(page.getByLabelText("Its passphrase"), "correct{Enter}");
+    expect(await page.findByRole("alert")).toHaveTextContent("The check has failed");
+    await user.keyboard(" horse{Enter}");
+    await page.findByText(/media.usb. can be restored/);
+    expect(called(mock, "backup.check").at(-1)).toEqual({
+      file: "/media/usb",
+      passphrase: "correct horse",
+    });
   });
 
   it("names the keys that it lacks", async () => {

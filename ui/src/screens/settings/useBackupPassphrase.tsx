@@ -1,4 +1,4 @@
-// The passphrase of a backup, typed twice.
+// The passphrase of a backup or of an owner key's file, typed twice.
 import { useState } from "react";
 import { NewPassphrase, SecretField } from "../../components/SecretField";
 import { useText } from "../../i18n";

@@ -69,6 +69,10 @@ problems! {
             "the disk of the backups is full. They have your keys and messages, and lack files: {count} ({size})",
             "バックアップのディスクがいっぱいです。鍵とメッセージは入っていますが、入らなかったファイルがあります: {count} 件（{size}）",
             remedy = BackupRemedy::MakeRoomForBackups;
+        BackupWithoutOthersFiles { file: String } => DiskFull,
+            "other people's files do not fit on the disk. {file} has your keys, your messages, and your own and kept files",
+            "ほかの人のファイルがディスクに入りきりません。{file} には、鍵、メッセージ、自分のファイルと残すファイルが入っています",
+            remedy = BackupRemedy::MakeRoomForBackups;
         BackupKeyMissing => Refused,
             "the key of automatic backups is gone; switch them on again",
             "自動バックアップの鍵がなくなっています。もう一度オンにしてください";
@@ -101,6 +105,14 @@ problems! {
             "{file} は壊れています。書き出したときから内容が変わっています",
             remedy = BackupRemedy::UseAnotherCopy,
             note = ("kukuri has changed nothing", "何も変更していません");
+        BackupLacksFiles { file: String, count: usize, size: String } => Corrupt,
+            "{file} has your keys and messages, but some of its files are missing or damaged: {count} ({size})",
+            "{file} に鍵とメッセージは入っていますが、見つからないファイルや壊れたファイルがあります: {count} 件（{size}）",
+            remedy = BackupRemedy::UseAnotherCopy,
+            note = (
+                "an automatic backup has its files in the folder 'files' beside it",
+                "自動バックアップのファイルは、隣の files フォルダーにあります"
+            );
         BackupCutShort { file: String, bytes: u64 } => CutShort,
             "{file}: it ends too early, after {bytes} bytes",
             "{file} は {bytes} バイトで途切れています",

@@ -38,8 +38,17 @@ pub trait ArchiveWriter: Send {
     /// Obtains the passphrase and opens the output. Comes before `write`.
     ///
     /// # Errors
-    /// If there is no passphrase, or the output does not open.
+    /// If there is no passphrase, or the output does not open. Also if the passphrase is too short, unless it opens the
+    /// backup that is to be replaced.
     fn begin(&mut self) -> Result<(), Failure>;
+
+    /// Discards what was written and not published, so that `write` can be called again with the same passphrase.
+    ///
+    /// Returns `false` for a pipe or a device, which cannot take back what was written.
+    ///
+    /// # Errors
+    /// If the output does not open.
+    fn restart(&mut self) -> Result<bool, Failure>;
 
     /// Reads the packed files of the backup that `publish` would replace into `files`. Comes after `begin`.
     ///
@@ -48,6 +57,16 @@ pub trait ArchiveWriter: Send {
     /// # Errors
     /// If that backup may have files and does not open, or `progress` is cancelled.
     fn read_replaced(&self, files: &mut dyn Write, progress: &Progress) -> Result<bool, Failure>;
+
+    /// Reads only the database of the backup that `publish` would replace. Comes after `read_replaced` has found one.
+    ///
+    /// # Errors
+    /// If that backup does not open, `database` fails, or `progress` is cancelled.
+    fn read_replaced_database(
+        &self,
+        database: &mut dyn Write,
+        progress: &Progress,
+    ) -> Result<(), Failure>;
 
     /// Seals the contents, the database and the packed files, each given with its length. The files may
     /// be empty. Returns the size of the archive.
@@ -74,11 +93,11 @@ pub trait ArchiveWriter: Send {
         progress: &Progress,
     ) -> Result<Option<BackupContents>, Failure>;
 
-    /// Gives the finished archive its final file name.
+    /// Gives the finished archive its final file name. After a `restart`, the next archive replaces this one.
     ///
     /// # Errors
     /// If the name was taken meanwhile.
-    fn publish(self: Box<Self>) -> Result<(), Failure>;
+    fn publish(&mut self) -> Result<(), Failure>;
 }
 
 /// An archive that is to be restored: a file whose header is valid, or the newest archive in a folder that opens.

@@ -20,18 +20,16 @@ use zeroize::Zeroizing;
 use super::{
     AutoSettings, AutoState, BackupFolder, BackupFolders, Packed, Plan, Topics,
     daily_archives::{self, archive_name},
+    is_target_full,
     sealed_files::{self, Pass},
     write,
 };
 use crate::{
     Code,
-    catalogue::{
-        failure::Failure,
-        problems::{BackupProblem, Problem, UserFileProblem},
-    },
+    catalogue::{failure::Failure, problems::BackupProblem},
     ports::{BackupKey, Clock, GroupSecretName, SecretBytes, SecretName, SecretVault, TopicBook},
     use_cases::{
-        keys::{ProfileKeys, load_keys, of_vault},
+        keys::{ProfileKeys, check_new_passphrase, load_keys, of_vault},
         operations::Progress,
         profile::ProfileFiles,
     },
@@ -337,6 +335,8 @@ fn choose_folder(
 }
 
 /// The key of a folder's archives, or a new one if it has none. `None` if the passphrase opens none of them.
+///
+/// Only a new key needs a long passphrase, so that the folders of earlier versions stay in use.
 fn find_key(
     folders: &dyn BackupFolders,
     folder: &str,
@@ -344,6 +344,7 @@ fn find_key(
 ) -> Result<Option<BackupKey>, Failure> {
     let mut used = folders.list_key_params(folder)?;
     if used.is_empty() {
+        check_new_passphrase(passphrase)?;
         return folders.derive_key(passphrase, None).map(Some);
     }
     used.dedup();
@@ -415,24 +416,16 @@ fn write_archive(
     let try_to_write = || {
         let mut archive = folder.archive(&archive_name(made_at));
         archive.begin()?;
-        write(profile, keys, archive, &plan, progress)
+        write(profile, keys, archive.as_mut(), &plan, progress)
     };
     loop {
         match try_to_write() {
             Ok(made) => return daily_archives::remove_old(folder, made_at).map(|()| made),
             Err(failure) => {
-                if !is_folder_full(&failure) || !daily_archives::remove_oldest(folder, made_at)? {
+                if !is_target_full(&failure) || !daily_archives::remove_oldest(folder, made_at)? {
                     return Err(failure);
                 }
             }
         }
     }
-}
-
-/// Whether a failure means that the disk of the backups is full, and not that of the profile.
-fn is_folder_full(failure: &Failure) -> bool {
-    matches!(
-        failure.problem.as_deref(),
-        Some(Problem::UserFile(UserFileProblem::NoRoomForFile { .. }))
-    )
 }

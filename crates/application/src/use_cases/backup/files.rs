@@ -1,12 +1,11 @@
-//! Chooses the attached files that a backup holds: those that the user posted from any device, or chose to keep.
+//! Chooses the attached files that a backup holds: all of private topics, and those that the user posted from any
+//! device or chose to keep.
 //!
-//! Other files can be fetched again from members, and would make a backup as large as the quota for files. They are
-//! included only if the user asks for all files, or if their topic was replaced by a new one after a theft, so that
-//! nobody serves them any more.
+//! Other people's files in public topics are included only if the user asks for all files.
 
 use std::collections::BTreeSet;
 
-use kukuri_domain::{FileId, file::PieceSet};
+use kukuri_domain::{FileId, TopicId, file::PieceSet};
 
 use crate::{
     ports::{FileChange, FileKey, FileRecord, FileStatus, FileUse},
@@ -39,13 +38,14 @@ impl Inventory {
         }
     }
 
-    /// The files that belong into a backup.
-    pub(super) fn to_back_up(&self, all_files: bool) -> BTreeSet<FileId> {
-        if all_files {
-            self.whole.clone()
-        } else {
-            &self.whole & &self.own_or_kept
-        }
+    /// The files on this device that the user posted or chose to keep.
+    pub(super) fn own_and_kept(&self) -> BTreeSet<FileId> {
+        &self.whole & &self.own_or_kept
+    }
+
+    /// All files on this device.
+    pub(super) fn whole(&self) -> &BTreeSet<FileId> {
+        &self.whole
     }
 
     /// Counts what a backup with the files `included` holds and lacks. Returns `None` if all counts are zero.
@@ -59,6 +59,13 @@ impl Inventory {
         };
         (summary != BackupFilesView::default()).then_some(summary)
     }
+}
+
+/// The files of these topics of which this device has a complete copy.
+pub(super) fn in_topics(records: &[FileRecord], topics: &BTreeSet<TopicId>) -> BTreeSet<FileId> {
+    files_where(records, |it| {
+        it.is_whole() && topics.contains(&it.key.topic)
+    })
 }
 
 /// The changes that make the restored file records match the disk, which has only the `included` files.

@@ -1,4 +1,4 @@
-//! The requests with which front ends start a backup on a running node, and show or change its automatic backups.
+//! The requests with which front ends start or check a backup on a running node, and show or change its automatic backups.
 //!
 //! A backup by hand runs as a long operation (`operations`), so the request returns at once and progress follows as
 //! events.
@@ -40,6 +40,24 @@ impl Local {
         node.stored.operations.start(OperationKind::Backup, work)
     }
 
+    pub(crate) async fn start_backup_check(
+        &self,
+        file: &str,
+        passphrase: Zeroizing<String>,
+    ) -> Result<OperationView, Failure> {
+        let node = self.node()?;
+        let services = &node.services;
+        let ports = services.profile.clone().zip(services.archives.as_ref());
+        let (profile, archives) = ports.ok_or(OperationProblem::ThrowAwayProfile)?;
+        let archive = archives.open(file, &passphrase)?;
+        let clock = node.stored.clock.clone();
+        let work = |progress| async move {
+            let backup = backup::check(profile, archive, clock, &progress).await?;
+            Ok(OperationResult::BackupCheck { backup })
+        };
+        node.stored.operations.start(OperationKind::Backup, work)
+    }
+
     pub(crate) async fn show_last_backup(&self) -> Result<Option<BackupView>, Failure> {
         let profile = self.node()?.services.profile.as_ref();
         Ok(profile.and_then(|profile| profile.last_backup()))
@@ -70,7 +88,6 @@ impl Local {
         passphrase: Zeroizing<String>,
     ) -> Result<AutoBackupView, Failure> {
         let schedule = self.schedule()?;
-        check_new_passphrase(&passphrase)?;
         let passphrase = move || Ok(Zeroizing::new(passphrase.as_bytes().to_vec()));
         let switched = schedule.backups.switch_on(folder, passphrase).await;
         schedule.reload();

@@ -5,15 +5,18 @@
 //! topics. Its last step *publishes* the database, which moves it into the profile. Until then the profile looks empty,
 //! and the restore can be repeated.
 //!
+//! `check` and `unpack_for_reading` stop before that. They make no keys, so nothing can start and become a device.
+//!
 //! Must never touch a profile that was used, and never give this device the device keys of another one.
 
 use std::{
     collections::{BTreeMap, BTreeSet, HashMap},
+    io::{self, Write},
     sync::Arc,
 };
 
 use kukuri_domain::{
-    AuthorId, DeviceId, PeerId, TopicId, TopicName,
+    AuthorId, DeviceId, FileId, PeerId, TopicId, TopicName,
     topic::{GroupId, Visibility},
 };
 use kukuri_protocol::membership::{Me, Membership};
@@ -24,7 +27,7 @@ use super::{
     sealed_files,
 };
 use crate::{
-    catalogue::{failure::Failure, problems::BackupProblem},
+    catalogue::{failure::Failure, problems::BackupProblem, size::size_text},
     engine::Roster,
     ports::{BackupContents, Clock, EventStore, GroupChange, StoreError, StoredGroup, TopicBook},
     use_cases::{
@@ -32,9 +35,11 @@ use crate::{
         devices::{Reports, device_names, record_lost},
         keys::{import_identity, of_setup, random_secret},
         operations::Progress,
-        profile::{FileCensus, ProfileFiles, SavedKeys, StagedDatabase},
+        profile::{FileCensus, ProfileFiles, SavedKeys, StagedDatabase, StagedFiles},
     },
-    views::{AuthorView, BackupView, EarlierDeviceView, Loss, OpenedBackupView, RestoredView},
+    views::{
+        AuthorView, BackupView, EarlierDeviceView, FileTotal, Loss, OpenedBackupView, RestoredView,
+    },
 };
 
 /// Which existing profile a restore or a pairing may replace.
@@ -99,6 +104,61 @@ fn exists(profile: &dyn ProfileFiles) -> Failure {
     BackupProblem::ProfileExists { profile, folder }.into()
 }
 
+/// Reads a whole backup as a restore would, and says what it holds. It changes nothing in `profile`, which need not
+/// exist.
+///
+/// # Errors
+/// Those of a restore, and [`BackupProblem::BackupLacksFiles`].
+pub async fn check(
+    profile: Arc<dyn ProfileFiles>,
+    archive: Box<dyn ArchiveReader>,
+    clock: Arc<dyn Clock>,
+    progress: &Progress,
+) -> Result<OpenedBackupView, Failure> {
+    let staged = (profile.stage_scratch_database()?, Arc::new(Discarded) as _);
+    let opened = Restore::unpack(profile, staged, archive, clock, progress).await?;
+    let view = opened.view().await;
+    opened.store.close().await?;
+    match opened.lacking {
+        FileTotal { count: 0, .. } => view,
+        FileTotal { count, bytes } => {
+            let file = opened.backup.file.clone();
+            let size = size_text(bytes);
+            Err(BackupProblem::BackupLacksFiles { file, count, size }.into())
+        }
+    }
+}
+
+/// Puts the database and the files of a backup into `empty`, a temporary profile, and none of its keys.
+///
+/// # Errors
+/// Those of [`Restore::open`].
+pub async fn unpack_for_reading(
+    empty: Arc<dyn ProfileFiles>,
+    archive: Box<dyn ArchiveReader>,
+    clock: Arc<dyn Clock>,
+    progress: &Progress,
+) -> Result<OpenedBackupView, Failure> {
+    let opened = Restore::open(empty, Replace::Never, archive, clock, progress).await?;
+    let view = opened.view().await?;
+    opened.store.close().await?;
+    opened.database.publish()?;
+    Ok(view)
+}
+
+/// Takes the files of a backup that is only checked.
+struct Discarded;
+
+impl StagedFiles for Discarded {
+    fn create(&self, _: FileId) -> io::Result<Box<dyn Write + Send>> {
+        Ok(Box::new(io::sink()))
+    }
+
+    fn remove(&self, _: FileId) -> io::Result<()> {
+        Ok(())
+    }
+}
+
 /// An opened backup whose database is staged. Dropping it leaves the profile as it was.
 pub struct Restore {
     profile: Arc<dyn ProfileFiles>,
@@ -113,6 +173,8 @@ pub struct Restore {
     names: HashMap<GroupId, TopicName>,
     /// The description of this backup, which the profile records as its last one.
     backup: BackupView,
+    /// The files that the device had and that belong into this backup, but did not come out of it.
+    lacking: FileTotal,
 }
 
 impl Restore {
@@ -128,9 +190,28 @@ impl Restore {
         progress: &Progress,
     ) -> Result<Self, Failure> {
         check_restorable(profile.as_ref(), replace).await?;
-        let mut database = profile.stage_database();
+        let database = profile.stage_database();
+        let files = database.files().into();
+        let opened = Self::unpack(profile, (database, files), archive, clock, progress).await?;
+        // An interrupted restore leaves keys behind. Only a backup of the same author continues it.
+        let known = opened.profile.state()?.author;
+        if replace == Replace::Never && known.is_some_and(|known| known != opened.author) {
+            opened.store.close().await?;
+            return Err(exists(opened.profile.as_ref()));
+        }
+        Ok(opened)
+    }
+
+    /// Decrypts a backup into `database` and `staged`.
+    async fn unpack(
+        profile: Arc<dyn ProfileFiles>,
+        (mut database, staged): (Box<dyn StagedDatabase>, Arc<dyn StagedFiles>),
+        archive: Box<dyn ArchiveReader>,
+        clock: Arc<dyn Clock>,
+        progress: &Progress,
+    ) -> Result<Self, Failure> {
+        let mut unpacker = Unpacker::staging(staged.clone());
         let extracting = progress.blocking(move |progress| {
-            let mut unpacker = Unpacker::staging(database.files().into());
             let extracted = archive.extract(&mut database, &mut unpacker, progress)?;
             let file = extracted.file.clone();
             let included = unpacker
@@ -147,28 +228,25 @@ impl Restore {
             beside,
         } = extracted;
         let author = AuthorId(profile.public_key(&contents.identity)?);
-        // An interrupted restore leaves keys behind. Only a backup of the same author continues it.
-        let is_other = profile.state()?.author.is_some_and(|known| known != author);
-        if replace == Replace::Never && is_other {
-            return Err(exists(profile.as_ref()));
-        }
         let (store, book) = database.open().await?;
         let census = FileCensus::of(store.as_ref(), book.as_ref(), author).await?;
         // An automatic backup keeps its attached files beside the archive, while any other has them inside. In both
         // cases, the database's file records must then be made to match the files that were restored.
-        let (changes, files) = match beside.filter(|_| included.is_empty()) {
+        let (changes, files, lacking) = match beside.filter(|_| included.is_empty()) {
             Some(beside) => {
-                let staged = database.files().into();
                 let staging = progress.blocking(move |progress| {
                     let staged = sealed_files::stage(&*beside, &census, staged, progress)?;
                     let changes = sealed_files::changes_after_staging(&census, &staged);
-                    Ok((changes, sealed_files::summary(&census, &staged)))
+                    let lacking = &sealed_files::wanted(&census) - &staged;
+                    Ok((changes, sealed_files::summary(&census, &staged), lacking))
                 });
                 staging.await?
             }
             None => (
                 files::changes_after_restore(&census.records, &included),
                 Inventory::new(&census.records, &census.own_uses).summary(&included),
+                // Other people's files do not count, because earlier versions left them out.
+                &sealed_files::inventory(&census).own_and_kept() - &included,
             ),
         };
         store.change_files(changes).await?;
@@ -187,6 +265,7 @@ impl Restore {
                 missing_keys: Vec::new(),
                 files,
             },
+            lacking: FileTotal::of(&lacking),
             contents,
             author,
             store,

@@ -16,7 +16,7 @@ use kukuri_domain::{FileId, UnixMs};
 
 use super::{
     BackupFolder, BackupFolders, OnBytes, SealedFiles, daily_archives,
-    files::{Inventory, changes_after_restore},
+    files::{Inventory, changes_after_restore, in_topics},
     packing::{Packer, Unpacker, packed_bytes},
 };
 use crate::{
@@ -109,24 +109,19 @@ pub(super) fn write_missing(
             is_intact(folder, file, on_bytes)
         })?;
     }
-    let private = files_where(&census.records, |record| {
-        record.is_whole() && census.private.contains(&record.key.topic)
-    });
-    let wanted = &inventory(census).to_back_up(false) | &(&private & &census.named);
+    // The user's own files come first, in case the disk has no room for all.
+    let own = inventory(census).own_and_kept();
+    let mut missing = Vec::from_iter(&wanted(census) - &sealed);
+    missing.sort_by_key(|file| !own.contains(file));
     let reserve = pass.archive_bytes * ARCHIVE_RESERVE_FACTOR;
     let mut without_room = Vec::new();
-    let written = for_each_file(
-        &wanted - &sealed,
-        Step::Writing,
-        progress,
-        |file, on_bytes| {
-            if daily_archives::make_room(folder, packed_bytes(file) + reserve, pass.now)? {
-                return seal(folder, profile, file, on_bytes);
-            }
-            without_room.push(file);
-            Ok(false)
-        },
-    )?;
+    let written = for_each_file(missing, Step::Writing, progress, |file, on_bytes| {
+        if daily_archives::make_room(folder, packed_bytes(file) + reserve, pass.now)? {
+            return seal(folder, profile, file, on_bytes);
+        }
+        without_room.push(file);
+        Ok(false)
+    })?;
     sealed.extend(written);
     match FileTotal::of(&without_room) {
         FileTotal { count: 0, .. } => Ok(sealed),
@@ -199,11 +194,12 @@ pub(super) fn unpack(
 
 /// Runs `work` on each file, and reports the bytes as one step. Returns the files for which it gave `true`.
 fn for_each_file(
-    files: BTreeSet<FileId>,
+    files: impl IntoIterator<Item = FileId>,
     step: Step,
     progress: &Progress,
     mut work: impl FnMut(FileId, OnBytes<'_>) -> Result<bool, Failure>,
 ) -> Result<BTreeSet<FileId>, Failure> {
+    let files = Vec::from_iter(files);
     let total = FileTotal::of(&files).bytes;
     let mut before = 0;
     let mut done = BTreeSet::new();
@@ -266,7 +262,13 @@ pub(super) fn summary(census: &FileCensus, included: &BTreeSet<FileId>) -> Optio
     inventory(census).summary(included)
 }
 
-fn inventory(census: &FileCensus) -> Inventory {
+/// The files on the device that belong into the folder.
+pub(super) fn wanted(census: &FileCensus) -> BTreeSet<FileId> {
+    let private = in_topics(&census.records, &census.private);
+    &inventory(census).own_and_kept() | &(&private & &census.named)
+}
+
+pub(super) fn inventory(census: &FileCensus) -> Inventory {
     Inventory::new(&census.records, &census.own_uses).among(&census.named)
 }
 

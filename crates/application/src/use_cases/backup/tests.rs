@@ -9,10 +9,11 @@ use rstest::rstest;
 use super::*;
 use crate::{
     Code,
-    client::ReadQuery,
+    client::{FileForm, ReadQuery},
     ports::{FileChange, FileIndex as _, FileKey, FileStatus, FileStore as _, SecretName},
     testing::{
         contract_profile::{check_archives, check_profiles},
+        eventually,
         network::Hub,
         pairing::FakeLink,
         profile::{FakeArchives, FakeNode, FakeProfile, Fault},
@@ -20,8 +21,8 @@ use crate::{
         within,
     },
     views::{
-        BackupFilesView, Cure, FileTotal, KeyKind, Loss, OperationResult, RestoredView, Standing,
-        Step, TopicEvent,
+        BackupFilesView, Cure, FileTotal, KeyKind, Loss, OperationResult, PostView, RestoredView,
+        Standing, Step, TopicEvent,
     },
 };
 
@@ -275,6 +276,129 @@ async fn a_backup_with_fewer_files_replaces_another_only_if_that_is_allowed() {
 
     let fewer = replace(true, true).await.expect("it is allowed");
     assert_eq!(fewer.missing, FileTotal::of([&own]));
+}
+
+/// Makes a backup with the default options, in place of the one before.
+async fn replace(profile: &FakeProfile, archives: &FakeArchives) -> Result<BackupView, Failure> {
+    let archive = archives.replace(FILE, PASSPHRASE);
+    let clock = profile.clock.clone();
+    let profile = Arc::new(profile.clone());
+    make(
+        profile,
+        archive,
+        Options::default(),
+        clock,
+        &Progress::default(),
+    )
+    .await
+}
+
+/// Posts a file with this text.
+async fn post_file(profile: &FakeProfile, node: &FakeNode, text: &str) -> PostView {
+    let path = format!("/{text}.txt");
+    profile.files().add_user_file(&path, text.to_owned());
+    let files = vec![FileForm::new(path)];
+    let posted = node.client.publish(family(), text, None, files).await;
+    posted.expect("posted")
+}
+
+#[tokio::test]
+async fn other_peoples_private_files_are_backed_up_unless_they_do_not_fit() {
+    let (profile, node) = laptop().await;
+    let topic = node.client.topic(family()).await.expect("joined").id;
+    node.stop().await;
+    let own = add_file(&profile, 1, 10, &[complete(true)]).await;
+    let public = add_file(&profile, 1, 20, &[complete(false)]).await;
+    let file = profile.files().insert(vec![7; 5_000].into());
+    let changes = vec![(FileKey { topic, file }, complete(false))];
+    profile
+        .store()
+        .change_files(changes)
+        .await
+        .expect("written");
+    let archives = profile.archives();
+    let restored_files = async || {
+        let new = FakeProfile::default();
+        let restored = restore(&new, &archives, Replace::Never).await;
+        assert_eq!(restored.expect("restored").topics, [family()]);
+        [own, file, public].map(|file| new.files().bytes_of(file).is_some())
+    };
+    replace(&profile, &archives).await.expect("made");
+    assert_eq!(restored_files().await, [true, true, false]);
+
+    profile.fill_backup_disk(Some(1_000));
+    let problem = BackupProblem::BackupWithoutOthersFiles {
+        file: FILE.to_owned(),
+    };
+    assert_eq!(replace(&profile, &archives).await, Err(problem.into()));
+    assert_eq!(restored_files().await, [true, false, false]);
+    let recorded = profile.last_backup().and_then(|it| it.files);
+    assert_eq!(recorded.expect("it has files").left_out.count, 2);
+}
+
+#[tokio::test]
+async fn a_deleted_file_never_keeps_a_backup_from_being_replaced_but_an_erased_topic_does() {
+    let (profile, node) = laptop().await;
+    let client = &node.client;
+    let archives = profile.archives();
+    let deleted = post_file(&profile, &node, "weir").await;
+    post_file(&profile, &node, "heron").await;
+    replace(&profile, &archives).await.expect("made");
+
+    let gone = client.delete(family(), deleted.event.id()).await;
+    gone.expect("deleted");
+    let topic = client.topic(family()).await.expect("joined").id;
+    let file = deleted.files[0].id;
+    let removal = vec![(FileKey { topic, file }, FileChange::Remove)];
+    profile
+        .store()
+        .change_files(removal)
+        .await
+        .expect("written");
+    let made = replace(&profile, &archives).await.expect("it has ended");
+    assert_eq!(made.files.expect("it has files").included.count, 1);
+
+    client.leave(family()).await.expect("left");
+    client.erase_topic(family()).await.expect("erased");
+    assert_eq!(code(replace(&profile, &archives).await), Some(Code::Usage));
+}
+
+#[tokio::test]
+async fn a_check_reads_a_backup_changes_nothing_and_fails_if_a_file_is_lacking() {
+    let (profile, node) = laptop().await;
+    let client = &node.client;
+    let file = post_file(&profile, &node, "heron").await.files[0].id;
+    let check = async |passphrase: &str| {
+        let id = client.start_backup_check(FILE, passphrase).await?.id;
+        let finished = async || client.operation_result(id).await.transpose();
+        eventually("the check has finished", finished).await
+    };
+    let made = replace(&profile, &node.archives).await.expect("made");
+    let Ok(OperationResult::BackupCheck { backup }) = check(PASSPHRASE).await else {
+        panic!("the backup does not open");
+    };
+    assert_eq!((backup.posts, backup.files), (2, made.files));
+    assert_eq!(profile.last_backup(), Some(made));
+    assert_eq!(code(check("wrong").await), Some(Code::WrongPassphrase));
+
+    let another = FakeProfile::default();
+    profile.files().damage(file);
+    let archives = profile.archives();
+    replace(&profile, &archives).await.expect("made");
+    let archive = archives
+        .on(&another)
+        .open(FILE, PASSPHRASE)
+        .expect("it is there");
+    let clock = another.clock.clone();
+    let checked = super::check(
+        Arc::new(another.clone()),
+        archive,
+        clock,
+        &Progress::default(),
+    )
+    .await;
+    assert_eq!(code(checked), Some(Code::Corrupt));
+    assert_eq!(another.exists().await, Ok(false));
 }
 
 #[tokio::test]

@@ -162,6 +162,25 @@ async fn a_member_who_is_let_in_late_gets_a_backup_with_her_place() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_short_passphrase_is_taken_only_if_it_opens_the_backups_in_the_folder() {
+    let (profile, node) = laptop().await;
+    let refused = node.client.start_auto_backups(BACKUP_DISK, "short").await;
+    assert_eq!(refused.err().map(|it| it.code), Some(Code::Usage));
+    node.stop().await;
+
+    // An earlier version has made a backup under the short passphrase.
+    let backups = profile.auto_backups();
+    let short = || Ok(Zeroizing::new(b"short".to_vec()));
+    let long = || Ok(Zeroizing::new(b"another long passphrase".to_vec()));
+    let mut earlier = backups.switch_on(BACKUP_DISK, long).await.expect("on");
+    earlier.key = backups.folders.derive_key(b"short", None).expect("derived");
+    let made = backups.make(&earlier, &Progress::default()).await;
+    made.expect("made");
+    let again = backups.switch_on(BACKUP_DISK, short).await.expect("on");
+    assert_eq!(again.settings.folder, earlier.settings.folder);
+}
+
+#[tokio::test(start_paused = true)]
 async fn the_seven_newest_stay() {
     let (profile, node) = laptop().await;
     node.stop().await;
