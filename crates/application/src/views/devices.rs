@@ -69,6 +69,11 @@ pub struct OwnDeviceView {
     /// Whether it is a limited device that has always said that it holds no owner key.
     #[serde(default)]
     pub has_no_owner_keys: bool,
+    /// The topics whose owner keys may be lost with it: it may have them, and no other device is known to. Absent if
+    /// there are none, and for this device.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<TopicName>>", optional))]
+    pub only_owner_keys: Vec<TopicName>,
 }
 
 /// The devices of this person, this one first.

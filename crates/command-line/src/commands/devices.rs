@@ -158,7 +158,13 @@ async fn remove(
 ) -> Result<(), Failure> {
     with_node(args, async |access, console| {
         let client = access.client();
-        let (peer_id, shown, has_no_owner_keys) = to_remove(device, &client.own_devices().await?)?;
+        let own = client.own_devices().await?;
+        let (peer_id, shown, has_no_owner_keys) = to_remove(device, &own)?;
+        let listed = own.devices.into_iter().find(|it| it.peer_id == peer_id);
+        let owner_keys = listed.map(|it| it.only_owner_keys).unwrap_or_default();
+        if let Some(warning) = render::owner_keys_only_on(&shown, &owner_keys) {
+            console.remark(&warning);
+        }
         // A node of an earlier version cannot count them, which must not delay a removal.
         let only_there = client.files_only_on(peer_id).await.ok();
         if let Some(warning) = render::files_only_on(&shown, only_there) {
@@ -176,6 +182,7 @@ async fn remove(
         let own = with_answers(client, &heard).await?;
         let mut answer = waiting::with_heard(json!(removed), &heard);
         answer["files_only_there"] = json!(only_there);
+        answer["owner_keys_only_there"] = json!(owner_keys);
         answer["checklist"] = json!(own.checklist);
         console.answer(&answer, |_| {
             render::device_removed(&shown, &removed, &heard, &own)

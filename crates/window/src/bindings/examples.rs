@@ -237,6 +237,7 @@ fn devices() -> OwnDevicesView {
         lacks: at.map(|_| 1),
         name: at.map(|_| "laptop".to_owned()),
         kind: at.map(|_| DeviceKind::Full),
+        only_owner_keys: Vec::from_iter(at.map(|_| "family".parse().expect("a name"))),
         has_no_owner_keys: false,
     };
     OwnDevicesView {

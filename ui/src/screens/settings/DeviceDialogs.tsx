@@ -7,9 +7,10 @@ import { Fact } from "../../components/Fact";
 import { Field } from "../../components/Field";
 import { isComposing, moveFocus } from "../../components/focus";
 import { LossQuestions } from "../../components/LossQuestions";
-import { ErrorNotice } from "../../components/Notice";
+import { ErrorNotice, Notice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
 import { WORST_LOSS } from "../../domain/checklist";
+import { isolated } from "../../domain/names";
 import { useText } from "../../i18n";
 import { ownDeviceName } from "../../i18n/device-names";
 import * as ipc from "../../ipc";
@@ -81,6 +82,7 @@ export function RemoveDeviceDialog({ peer, onClose }: DeviceProps) {
   const device = view?.devices.find((one) => one.peer_id === peer);
   const isLimited = device?.kind === "limited";
   const hasNoOwnerKeys = device?.has_no_owner_keys === true;
+  const ownerKeys = device?.only_owner_keys ?? [];
   const onlyThere = useOnlyOn(peer);
   const [loss, setLoss] = useState({ ...WORST_LOSS, had_owner_keys: !hasNoOwnerKeys });
   const { isBusy, error, ask } = useAsking();
@@ -116,6 +118,9 @@ export function RemoveDeviceDialog({ peer, onClose }: DeviceProps) {
         {loss.is_wiped ? null : <Fact icon={Archive}>{p.keeps}</Fact>}
         {isLimited || view?.is_closed === true ? null : <Fact icon={Unlink}>{p.closes}</Fact>}
       </ul>
+      {ownerKeys.length === 0 ? null : (
+        <Notice kind="warn">{p.owner.onlyThere(ownerKeys.map(isolated))}</Notice>
+      )}
       <OnlyCopies count={onlyThere} where="there" />
       <LossQuestions loss={loss} hasNoOwnerKeys={hasNoOwnerKeys} onChange={setLoss} />
       {error === null ? null : <ErrorNotice error={error} title={p.notRemoved} />}

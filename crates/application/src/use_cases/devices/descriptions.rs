@@ -1,12 +1,12 @@
 //! What each of a person's devices tells the others about itself, as an entry of the topic that they share.
 //!
-//! That is its name, whether it is *full* (has all the person's member keys) or *limited*, the devices that it knows to
-//! be removed, and the unfinished lines of its checklist after a loss (see `recovery`). Must never show a name that
-//! another device wrote without checking it.
+//! That is its name, whether it is *full* (has all the person's member keys) or *limited*, which owner keys it has, the
+//! devices that it knows to be removed, and the unfinished lines of its checklist after a loss (see `recovery`). Must
+//! never show a name that another device wrote without checking it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use kukuri_domain::{DeviceId, PeerId, event::Profile};
+use kukuri_domain::{DeviceId, PeerId, TopicId, event::Profile};
 use serde::{Deserialize, Serialize};
 
 use super::{Devices, PrivateTopic, entries::Entries, json, write};
@@ -31,6 +31,10 @@ pub(crate) struct Description {
     /// wrote the entry.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) had_owner_keys: Option<bool>,
+    /// The joined topics whose owner keys it has now, without direct messages. `None` if an older version wrote the
+    /// entry.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) owner_keys: Option<BTreeSet<TopicId>>,
     /// The devices that it knows to be removed.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) removed: BTreeMap<DeviceId, Removal>,
@@ -129,16 +133,18 @@ impl Devices {
             written.kind.unwrap_or(DeviceKind::Limited)
         };
         let talks = all_talks(self.ports.store.as_ref()).await?;
-        let has_owner_key = topics.iter().any(|topic| {
+        let owned = topics.iter().filter(|topic| {
             topic.roster.has_owner_key && talks.iter().all(|talk| talk.topic != topic.id())
         });
+        let owner_keys = BTreeSet::from_iter(owned.map(|topic| topic.id()));
         let removed = record.removed.iter();
         let removed = removed.map(|(device, removal)| (*device, removal.without_answers()));
         let removed = removed.collect();
         let description = Description {
             name: self.name_of(record, me),
             kind: Some(kind),
-            had_owner_keys: Some(has_owner_key || written.had_owner_keys == Some(true)),
+            had_owner_keys: Some(!owner_keys.is_empty() || written.had_owner_keys == Some(true)),
+            owner_keys: Some(owner_keys),
             removed,
             open: written.open.clone(),
         };

@@ -15,6 +15,7 @@ use super::{
 };
 use crate::{
     Failure,
+    engine::talks::all_talks,
     use_cases::device_record::{Record, Status},
     views::{ChecklistView, DeviceKind, OwnDeviceView, OwnDevicesView},
 };
@@ -62,6 +63,7 @@ impl Devices {
                     name: self.name_of(&record, device),
                     kind: kind_of(device),
                     has_no_owner_keys: record.has_no_owner_keys(device),
+                    only_owner_keys: Vec::new(),
                 });
                 view.since = view.since.min(since);
                 view.last_seen = view
@@ -74,6 +76,12 @@ impl Devices {
         }
         let mut devices: Vec<OwnDeviceView> = devices.into_values().collect();
         devices.sort_by_key(|device| (!device.is_this, device.since, device.peer_id));
+        let talks = all_talks(self.ports.store.as_ref()).await?;
+        for topic in &topics {
+            if talks.iter().all(|talk| talk.topic != topic.id()) {
+                note_only_owner_key(&record, &entries, topic, &mut devices);
+            }
+        }
         // Find out whether the user has removed this device, on another one. Ignore closed devices' topics: a thief can
         // remove this device there, which says nothing about the user's wish.
         let mut trusted = topics
@@ -134,6 +142,40 @@ impl Devices {
         });
         let unpaired: BTreeSet<PeerId> = unpaired.map(|(_, endpoint)| endpoint).collect();
         unpaired.into_iter().collect()
+    }
+}
+
+/// Notes the topic in the view of each other device that may have the only copy of its owner key.
+///
+/// A device that syncs says which keys it has. One that does not, or that runs an older version, may have the key of any
+/// topic that this person owns.
+fn note_only_owner_key(
+    record: &Record,
+    entries: &Entries,
+    topic: &PrivateTopic,
+    devices: &mut [OwnDeviceView],
+) {
+    // An owner key that follows from a shared secret cannot be lost with a device.
+    if topic.is_of_devices() || topic.roster.has_owner_key || topic.own.has_shared_secret {
+        return;
+    }
+    let has_key = |device: DeviceId| {
+        let stated = entries.description(device).owner_keys;
+        stated.map(|topics| topics.contains(&topic.id()))
+    };
+    let holders = devices.iter().filter(|it| has_key(it.device) == Some(true));
+    let holders = holders.filter(|it| !it.is_this).count();
+    for view in devices.iter_mut().filter(|it| !it.is_this) {
+        let is_only_copy = match has_key(view.device) {
+            Some(has_key) => has_key && holders == 1,
+            None => {
+                let never_had_one = record.owner_keys.get(&view.device) == Some(&false);
+                holders == 0 && topic.own.is_owner() && !never_had_one
+            }
+        };
+        if is_only_copy {
+            view.only_owner_keys.push(topic.topic.name());
+        }
     }
 }
 

@@ -53,6 +53,8 @@ impl Running {
             }
             KeyTopic::Left(id) => self.engine.forget_left_owner_key(id).await?,
         }
+        // The user's other devices want to know which device has the key.
+        self.devices.changed();
         Ok(())
     }
 
@@ -71,7 +73,7 @@ impl Running {
             .await
         {
             Err(failure) if matches!(failure.code, Code::NotJoined | Code::NotPrivate) => failure,
-            taken => return taken,
+            taken => return taken.inspect(|()| self.devices.changed()),
         };
         // The topic is not joined, so join it by means of the key. The user must have named it by its original name, or
         // by the name that it had in this profile before it was left.

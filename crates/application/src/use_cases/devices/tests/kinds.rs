@@ -101,3 +101,38 @@ async fn any_device_renames_any_other() {
         Some(Code::NotFound)
     );
 }
+
+#[tokio::test(start_paused = true)]
+async fn the_list_names_the_owner_keys_that_only_one_device_has() {
+    let laptop = Device::first().await;
+    let desktop = laptop.paired(DeviceKind::Full).await;
+    let tablet = laptop.paired(DeviceKind::Full).await;
+    let expect = async |on_laptop: &[&str], on_tablet: &[&str]| {
+        let has = |own: &OwnDevicesView, device: &Device, topics: &[&str]| {
+            let topics = Vec::from_iter(topics.iter().map(|topic| name(topic)));
+            let peer_id = device.client.peer_id();
+            let mut views = own.devices.iter();
+            views.any(|it| it.peer_id == peer_id && it.only_owner_keys == topics)
+        };
+        let is_so =
+            |own: &OwnDevicesView| has(own, &laptop, on_laptop) && has(own, &tablet, on_tablet);
+        desktop.wait_for_list("the keys are named", is_so).await;
+    };
+    let copy = async |topic: &str, to: &Device| {
+        let key = laptop
+            .client
+            .owner_key(name(topic))
+            .await
+            .expect("it is here");
+        let taken = to.client.take_owner_key(name(topic), &key).await;
+        taken.expect("taken");
+    };
+    expect(&["club", "family"], &[]).await;
+    copy("club", &desktop).await;
+    expect(&["family"], &[]).await;
+    copy("family", &tablet).await;
+    expect(&[], &[]).await;
+    let forgotten = laptop.client.forget_owner_key(name("family")).await;
+    forgotten.expect("it was here");
+    expect(&[], &["family"]).await;
+}
