@@ -245,13 +245,13 @@ const makeBackup = inOrder(devices, async (page) => {
 });
 const moveKey = inOrder(devices, async (page) => {
   await page.locator(".owner-key .button").click();
-  await page.locator(".owner-key .input").fill("/media/usb/family.key");
+  await page.locator(".owner-key .input").first().fill("/media/usb/family.key");
 });
 const keyFile = inOrder(moveKey, async (page) => {
   await page.keyboard.press("Enter");
   await page.locator(".toast .icon-button").click();
   await page.locator(".owner-key .button").click();
-  await page.locator(".owner-key .input").fill("/media/usb/family.key");
+  await page.locator(".owner-key .input").first().fill("/media/usb/family.key");
   await page.locator(".owner-key .choice").click();
   await page.locator(".owner-key .button-main").scrollIntoViewIfNeeded();
   await page.mouse.move(640, 10);

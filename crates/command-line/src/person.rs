@@ -6,6 +6,7 @@
 use std::path::Path;
 
 use async_trait::async_trait;
+use kukuri_application::keys::PASSPHRASE_CHARS_MIN;
 use kukuri_node::{Failure, home::in_home_folder};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes, read_hidden},
@@ -88,6 +89,7 @@ fn prompt(ask: Ask, vault: &str, reason: Reason) -> String {
     let subject = match reason {
         Reason::NewProfile | Reason::Move => pick("the key file", "鍵のファイル"),
         Reason::Export => pick("the exported key", "書き出した鍵"),
+        Reason::OwnerKey => pick("the owner key", "所有者の鍵"),
         Reason::Backup => pick("the backup", "バックアップ"),
     };
     match ask {
@@ -118,17 +120,19 @@ fn prompt(ask: Ask, vault: &str, reason: Reason) -> String {
                      パスフレーズがなければ、あなたを含め誰も開けません。",
                     vault = vault
                 ),
-                Reason::Export => say!(
-                    "kukuri encrypts the copy with a passphrase that you choose. Without it nobody can open the\n\
-                     copy, not even you.",
-                    "kukuri は写しを、あなたが決めるパスフレーズで暗号化します。パスフレーズがなければ、\n\
-                     あなたを含め誰も開けません。"
+                Reason::Export | Reason::OwnerKey => say!(
+                    "kukuri encrypts the key with a passphrase that you choose, of at least {n} characters. Without\n\
+                     it nobody can open the key, not even you.",
+                    "kukuri は鍵を、あなたが決める {n} 文字以上のパスフレーズで暗号化します。パスフレーズがなければ、\n\
+                     あなたを含め誰も開けません。",
+                    n = PASSPHRASE_CHARS_MIN
                 ),
                 Reason::Backup => say!(
-                    "kukuri encrypts the backup with a passphrase that you choose. Write it down and keep it apart\n\
-                     from the backup: without it nobody can open the file, not even you.",
-                    "kukuri はバックアップを、あなたが決めるパスフレーズで暗号化します。書き留めて、バックアップとは別の場所に\n\
-                     置いてください。これがないと、あなた自身を含め、誰もファイルを開けません。"
+                    "kukuri encrypts the backup with a passphrase that you choose, of at least {n} characters. Write it\n\
+                     down and keep it apart from the backup: without it nobody can open the file, not even you.",
+                    "kukuri はバックアップを、あなたが決める {n} 文字以上のパスフレーズで暗号化します。書き留めて、バックアップとは\n\
+                     別の場所に置いてください。これがないと、あなた自身を含め、誰もファイルを開けません。",
+                    n = PASSPHRASE_CHARS_MIN
                 ),
             };
             format!(
@@ -177,6 +181,7 @@ mod tests {
             (Reason::NewProfile, "for the key file", "鍵のファイルの"),
             (Reason::Move, "for the key file", "鍵のファイルの"),
             (Reason::Export, "for the exported key", "書き出した鍵の"),
+            (Reason::OwnerKey, "for the owner key", "所有者の鍵の"),
             (Reason::Backup, "for the backup", "バックアップの"),
         ] {
             for ask in [

@@ -14,6 +14,7 @@ mod key_text;
 mod memory_vault;
 mod os_vault;
 mod passphrase;
+mod sealed_secret;
 
 pub use backup_file::{
     BackupError, OpenBackup, SealedBackup, derive_backup_key, new_key_params, open_file, seal_file,
@@ -29,3 +30,4 @@ pub use passphrase::{
     Ask, PROMPT_ATTEMPTS_MAX, Passphrase, PassphraseError, PassphraseSource, Prompt,
     mode_if_others_can_write,
 };
+pub use sealed_secret::{open_secret, seal_secret};

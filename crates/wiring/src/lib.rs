@@ -21,6 +21,7 @@ pub mod keys;
 mod mailbox;
 mod metrics;
 mod open;
+pub mod owner_key_file;
 mod place;
 mod profile;
 pub mod report;
@@ -34,7 +35,7 @@ pub use kukuri_domain::{
     AuthorId, EntryKey, TopicName, TopicRef,
     language::{Language, Words},
 };
-pub use kukuri_infra_keyring::{Ask, PassphraseSource};
+pub use kukuri_infra_keyring::{Ask, Passphrase, PassphraseSource};
 pub use kukuri_web::write_site;
 pub use open::open;
 pub use place::{Nobody, Person, Place, Reason};

@@ -22,6 +22,8 @@ pub enum Reason {
     Move,
     /// A copy of the author's key goes out of the profile.
     Export,
+    /// A topic's owner key goes into a file, or comes out of one.
+    OwnerKey,
     /// The whole profile goes into a file.
     Backup,
 }

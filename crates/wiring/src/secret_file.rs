@@ -5,27 +5,23 @@
 use std::{
     fs::File,
     io::{self, Read},
-    path::{Path, PathBuf},
+    path::Path,
 };
 
-use kukuri_application::{
-    catalogue::{
-        Words,
-        findings::Finding,
-        problems::{UserFileProblem, UserFileRemedy},
-    },
-    client::OwnerKeyFile,
+use kukuri_application::catalogue::{
+    Words,
+    findings::Finding,
+    problems::{UserFileProblem, UserFileRemedy},
 };
 use kukuri_domain::{
-    TopicId, UnixMs,
     encoding::{foreign_encoding, text_of},
     roster::{
-        OWNER_KEY_PREFIX, OwnerKey, OwnerKeyError, PAIRING_PREFIX, SECRET_TEXT_BYTES_MAX,
-        SecretKind, TICKET_PREFIX,
+        OWNER_KEY_PREFIX, OwnerKeyError, PAIRING_PREFIX, SECRET_TEXT_BYTES_MAX, SecretKind,
+        TICKET_PREFIX,
     },
 };
 use kukuri_infra_keyring::mode_if_others_can_write;
-use kukuri_node::{Failure, Home, exposure::is_readable_by_others};
+use kukuri_node::{Failure, exposure::is_readable_by_others};
 use zeroize::Zeroizing;
 
 use crate::user_file;
@@ -148,16 +144,11 @@ pub fn find_exposure(path: &Path) -> Option<Finding> {
     is_readable_by_others(path).then_some(Finding::SecretFileReadable { file })
 }
 
-/// Reads an owner key from a file, or from standard input for `-`, and returns it without the text
-/// around it.
+/// Reads a text that may hold an owner key from a file, or from standard input for `-`.
 ///
 /// # Errors
-/// When the file cannot be read, or holds no owner key.
-pub fn read_owner_key(path: &Path) -> Result<Zeroizing<String>, Failure> {
-    Ok(OwnerKey::parse(&read_key_text(path)?)?.encode())
-}
-
-fn read_key_text(path: &Path) -> Result<Zeroizing<String>, Failure> {
+/// When the file cannot be read.
+pub fn read_key_text(path: &Path) -> Result<Zeroizing<String>, Failure> {
     refuse_as_name(path)?;
     if user_file::is_open_database(path) {
         return Err(OwnerKeyError::Invalid.into());
@@ -170,45 +161,10 @@ fn read_key_text(path: &Path) -> Result<Zeroizing<String>, Failure> {
     text.map_err(|error| user_file::not_read(path, &error))
 }
 
-/// The port [`OwnerKeyFile`] over a path.
-pub struct KeyFile<'a> {
-    /// The file. `-` is standard input or output.
-    pub path: PathBuf,
-    /// The profile that records a move.
-    pub home: &'a Home,
-}
-
-impl OwnerKeyFile for KeyFile<'_> {
-    fn name(&self) -> String {
-        self.path.display().to_string()
-    }
-
-    fn is_stream(&self) -> bool {
-        user_file::is_stream(user_file::dash_as_output(&self.path))
-    }
-
-    fn create(&self, line: &str) -> Result<(), Failure> {
-        write_new(user_file::dash_as_output(&self.path), line)
-    }
-
-    fn read(&self) -> Result<Zeroizing<String>, Failure> {
-        read_key_text(&self.path)
-    }
-
-    fn record_move(&self, topic: TopicId, at: UnixMs) {
-        if let Err(error) = self.home.record_moved_owner_key(topic, at) {
-            tracing::warn!(%error, "failed to record when the owner key moved");
-        }
-    }
-}
-
-#[cfg(test)]
+#[cfg(all(test, unix))]
 mod tests {
-    use kukuri_application::testing::owner_key_file::check_owner_key_file;
-
     use super::*;
 
-    #[cfg(unix)]
     #[test]
     fn a_secret_that_others_can_read_is_warned_of_and_one_that_they_can_write_is_refused() {
         use std::{fs, os::unix::fs::PermissionsExt as _};
@@ -224,13 +180,5 @@ mod tests {
             });
             assert_eq!(outcome, expected, "{mode:o}");
         }
-    }
-
-    #[test]
-    fn a_key_file_keeps_the_contract() {
-        let folder = tempfile::tempdir().expect("a temporary folder");
-        let home = Home::locate(Some(folder.path()), "default").expect("a home");
-        let path = folder.path().join("owner.key");
-        check_owner_key_file(&KeyFile { path, home: &home });
     }
 }

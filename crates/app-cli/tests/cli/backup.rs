@@ -1,15 +1,19 @@
 //! A backup and the way back: three people, a lost machine, and what the others see of it.
 
 use std::{
+    collections::BTreeSet,
     fs,
     path::{Path, PathBuf},
 };
 
+use kukuri_application::ports::{BackupContents, SecretBytes};
+use kukuri_domain::{DeviceId, UnixMs};
+use kukuri_infra_keyring::{KdfCost, Passphrase, write_backup};
 use serde_json::{Value, json};
 
 use crate::{
     family::{pair_with, up_near},
-    program::{Home, Running, Said, json_of, run, says, until, up, write_private},
+    program::{Home, Running, Said, json_of, run, says, says_sealing, until, up, write_private},
 };
 
 fn path(path: &Path) -> &str {
@@ -164,7 +168,7 @@ fn stored_files(home: &Home) -> Vec<PathBuf> {
 
 #[test]
 #[ignore = "starts the program: cargo xtask test slow"]
-fn slow_own_and_kept_files_come_back_and_go_with_the_profile() {
+fn slow_own_kept_and_private_files_come_back_and_go_with_the_profile() {
     const DAMAGED: usize = 100;
     const KEPT: usize = 2_000;
     const OTHER: usize = 30_000;
@@ -220,13 +224,17 @@ fn slow_own_and_kept_files_come_back_and_go_with_the_profile() {
     let restored: Value = serde_json::from_str(&restored.out).expect("one document");
     let expected = json!({
         "included": { "count": 2, "bytes": OWN + KEPT },
-        "left_out": { "count": 1, "bytes": OTHER },
+        "others": { "count": 1, "bytes": OTHER },
+        "left_out": { "count": 0, "bytes": 0 },
         "missing": { "count": 1, "bytes": DAMAGED },
     });
     assert_eq!(restored["files"], expected);
     let stored = stored_files(&back).into_iter();
     let stored = Vec::from_iter(stored.map(|file| fs::read(file).expect("read")));
-    assert!(stored == [bytes(KEPT), bytes(OWN)], "only these came back");
+    assert!(
+        stored == [KEPT, OTHER, OWN].map(bytes),
+        "only these came back"
+    );
     let own = back.beside("own");
     says(
         &back,
@@ -305,7 +313,16 @@ fn slow_a_device_can_be_shut_out_later() {
     let lost = both[1]["peer_id"].as_str().expect("a text").to_owned();
     assert_eq!(lost, json_of(&old, &["identity", "show"])["peer_id"]);
 
-    says(&new, &["device", "remove", &lost[..8]]).check(2, &["add --yes"]);
+    // The backup has brought the owner key along, until it is moved away.
+    let remove = || says(&new, &["device", "remove", &lost[..8]]);
+    let warning = "The owner keys of #family may exist only on";
+    assert!(!remove().err.contains(warning));
+    let key = new.beside("owner.key");
+    says_sealing(&new, &["topic", "owner", "family", "--output", path(&key)]).check(0, &[]);
+    remove().check(
+        2,
+        &[warning, "topic owner TOPIC --output FILE", "add --yes"],
+    );
     says(&new, &["device", "remove", "00000000", "--yes"]).check(8, &["device list"]);
     let own = both[0]["peer_id"].as_str().expect("a text");
     says(&new, &["device", "remove", own, "--yes"]).check(9, &["the device that you are using"]);
@@ -387,7 +404,7 @@ fn a_backup_of_the_first_version_opens_whole() {
     // The member key and the owner key came back, too.
     says(&home, &["topic", "invite", "family"]).check(0, &[]);
     let owner = home.beside("owner.key");
-    says(&home, &["topic", "owner", "family", "--to", path(&owner)]).check(0, &[]);
+    says_sealing(&home, &["topic", "owner", "family", "--to", path(&owner)]).check(0, &[]);
 }
 
 /// The guide's "Sell a device", with a file from each of two devices and one of another person.
@@ -426,9 +443,7 @@ fn slow_a_device_is_sold_and_its_backup_has_the_files_of_all_devices() {
     let backup = [&backup[..], &["--passphrase-file", path(&passphrase)]].concat();
     let files = json_of(&sold, &backup)["files"].clone();
     assert_eq!(files["included"], total(2, 5_000), "{files}");
-    assert_eq!(files["left_out"], total(1, 2_000), "{files}");
-    back_up(&sold, &["--yes", "--all-files"]);
-    says(&sold, &backup).check(2, &["would lack: 1 (2 kB)", "--allow-fewer-files"]);
+    assert_eq!(files["others"], total(1, 2_000), "{files}");
 
     // The laptop hears of the last post, and does not fetch its file.
     let asked = [
@@ -486,4 +501,107 @@ fn slow_erasing_a_topic_counts_its_files_and_the_backup_that_has_them_stays() {
     assert!(fs::read(&file).expect("read") == before);
     back_up(&home, &["--yes", "--allow-fewer-files"]);
     assert!(fs::read(&file).expect("read") != before);
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_an_old_backup_is_checked_and_exported_without_a_trace_and_then_replaced() {
+    let home = Home::new();
+    says(&home, &["topic", "create", "family", "--private"]).check(0, &[]);
+    let photo = home.beside("photo.bin");
+    fs::write(&photo, bytes(3_000)).expect("written");
+    let post = [
+        "post",
+        "family",
+        "the heron",
+        "--wait",
+        "0",
+        "--attach",
+        path(&photo),
+    ];
+    says(&home, &post).check(0, &[]);
+    let file = back_up(&home, &[]);
+    says(&home, &["delete", "family", "last", "--yes", "--wait", "0"]).check(0, &[]);
+
+    // This works beside a profile, and on a computer that has none.
+    for home in [&home, &Home::at_full_cost()] {
+        let entries = || {
+            let entries = fs::read_dir(home.path()).into_iter().flatten();
+            BTreeSet::from_iter(entries.map(|entry| entry.expect("readable").file_name()))
+        };
+        let before = entries();
+        let checked = says_sealing(home, &["backup", "--check", path(&file)]);
+        checked.check(0, &[]);
+        assert!(checked.out.contains("1 message in 1 topic"), "{checked:?}");
+        let pages = home.beside("pages");
+        let export = [
+            "export",
+            "family",
+            path(&pages),
+            "--backup",
+            path(&file),
+            "--json",
+        ];
+        let exported = says_sealing(home, &export);
+        exported.check(0, &[]);
+        let exported: Value = serde_json::from_str(&exported.out).expect("one document");
+        assert_eq!(exported["files"], 1, "{exported}");
+        let messages = fs::read_to_string(pages.join("messages.jsonl")).expect("written");
+        assert!(messages.contains("the heron"), "{messages}");
+        assert_eq!(entries(), before);
+    }
+
+    // The file of the deleted message does not stand in the way.
+    back_up(&home, &["--yes"]);
+    let checked = says_sealing(&home, &["backup", "--check", path(&file)]);
+    assert!(checked.out.contains("0 messages"), "{checked:?}");
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_short_passphrase_seals_nothing_new_and_still_replaces_its_backup() {
+    let home = Home::new();
+    says(&home, &["topic", "create", "family", "--private"]).check(0, &[]);
+    let short = home.beside("short");
+    write_private(&short, "elevenchars\n");
+    let with_short = |args: &[&str]| {
+        says(
+            &home,
+            &[args, &["--passphrase-file", path(&short)]].concat(),
+        )
+    };
+    let file = back_up(&home, &[]);
+    let disk = home.beside("disk");
+    fs::create_dir(&disk).expect("made");
+    let new = home.beside("new");
+    for args in [
+        &["backup", path(&new)][..],
+        &["backup", path(&file), "--yes"],
+        &["backup", "--auto", path(&disk)],
+        &["identity", "export"],
+        &["topic", "owner", "family", "--output", path(&new)],
+    ] {
+        with_short(args).check(2, &["fewer than 12 characters"]);
+    }
+    assert!(!new.exists());
+
+    // An earlier version has sealed this backup.
+    let contents = BackupContents {
+        made_at: UnixMs(1),
+        device: DeviceId([2; 32]),
+        identity: SecretBytes::new([3; 32]),
+        groups: Vec::new(),
+    };
+    let passphrase = Passphrase::new("elevenchars").expect("not empty");
+    let mut out = fs::File::create(&file).expect("made");
+    let sealing = (&passphrase, KdfCost::WORTHLESS);
+    let database = (&mut &b"database"[..], 8);
+    let files = (&mut std::io::empty(), 0);
+    write_backup(&mut out, sealing, &contents, database, files, &mut |_| {
+        Ok(())
+    })
+    .expect("written");
+    drop(out);
+    with_short(&["backup", path(&file), "--yes"]).check(0, &[]);
+    with_short(&["backup", "--check", path(&file)]).check(0, &[]);
 }

@@ -8,7 +8,9 @@ use std::{
     thread,
 };
 
-use crate::program::{Home, Said, append, json_of, run, says, through_shell, up, write_private};
+use crate::program::{
+    Home, Said, append, json_of, run, says, says_sealing, through_shell, up, write_private,
+};
 
 fn text(path: &Path) -> &str {
     path.to_str().expect("a plain path")
@@ -129,10 +131,19 @@ fn slow_a_dash_is_a_standard_stream_that_holds_the_backup_alone() {
 fn slow_tickets_keys_and_reports_go_through_links_and_pipes() {
     let home = owner();
     let pipe = named_pipe(&home);
+    let passphrase = home.passphrase();
     let commands: [(&[&str], &str); 3] = [
         (&["topic", "invite", "family", "--out"], "kukuri1"),
         (
-            &["topic", "owner", "family", "--copy", "--to"],
+            &[
+                "topic",
+                "owner",
+                "family",
+                "--passphrase-file",
+                text(&passphrase),
+                "--copy",
+                "--to",
+            ],
             "kukuriowner1",
         ),
         (&["doctor", "--bundle"], "kukuri"),
@@ -163,7 +174,7 @@ fn slow_tickets_keys_and_reports_go_through_links_and_pipes() {
     }
     // A key that cannot be read back is not deleted.
     says(&home, &["topic", "owner", "family", "--to", "/dev/null"]).check(2, &["--copy"]);
-    says(
+    says_sealing(
         &home,
         &[
             "topic",
@@ -250,7 +261,7 @@ fn netns_a_full_disk_is_named_and_keeps_no_empty_file() {
     let stick = home.beside("stick");
     let file = home.beside("stick/file");
     for command in [
-        home.kukuri(&["topic", "owner", "family", "--to", text(&file)]),
+        sealed(&home, &["topic", "owner", "family", "--to", text(&file)]),
         home.kukuri(&["topic", "invite", "family", "--out", text(&file)]),
         home.kukuri(&["doctor", "--json", "--bundle", text(&file)]),
         sealed(&home, &["backup", text(&file)]),
@@ -259,7 +270,7 @@ fn netns_a_full_disk_is_named_and_keeps_no_empty_file() {
         said.check(7, &["make room on this disk"]);
         assert_eq!(said.out, "used");
     }
-    says(
+    says_sealing(
         &home,
         &[
             "topic",
@@ -374,7 +385,7 @@ mod locks {
         check("a report");
         for file in &files {
             BackupInput::open(file).expect_err("it is no backup");
-            secret_file::read_owner_key(file).expect_err("it is no owner key");
+            secret_file::read_key_text(file).expect_err("it is no owner key");
             check("choosing the wrong file");
         }
         live.close().await.expect("closed");

@@ -98,7 +98,7 @@ fn slow_a_profile_of_an_earlier_version_keeps_its_file() {
 fn slow_a_sealed_copy_goes_out_and_into_another_profile() {
     let home = used();
     let copy_passphrase = home.beside("copy-passphrase");
-    write_private(&copy_passphrase, "tuna salad\n");
+    write_private(&copy_passphrase, "tuna salad on rye\n");
     let copy_passphrase = copy_passphrase.display().to_string();
     let export = ["identity", "export", "--passphrase-file", &copy_passphrase];
     let said = run(&mut home.kukuri(&export), "");

@@ -6,14 +6,14 @@ use serde_json::json;
 use crate::terminal::Terminal;
 use crate::{
     family::{Node, accept, create, named, ok, pair, texts, topics},
-    program::{Home, json_of, says, until, up},
+    program::{Home, json_of, says, says_sealing, until, up},
 };
 
 /// Moves the owner key of `topic` into a new file, and returns its path.
 #[track_caller]
 fn move_key(home: &Home, topic: &str, file: &str) -> String {
     let file = home.beside(file).display().to_string();
-    ok(home, &["topic", "owner", topic, "--to", &file]);
+    says_sealing(home, &["topic", "owner", topic, "--to", &file]).check(0, &[]);
     file
 }
 
@@ -41,7 +41,7 @@ fn slow_the_owner_key_outlasts_leaving_and_brings_its_holder_back() {
 
         let file = move_key(&mika, "home", "owner.key");
         assert_eq!(list()["has_owner_key"], false);
-        ok(&mika, &["topic", "owner", "home", "--from", &file]);
+        says_sealing(&mika, &["topic", "owner", "home", "--from", &file]).check(0, &[]);
         assert_eq!(topics(&mika), ["home private"]);
         ok(&mika, &["topic", "invite", "home"]);
     }

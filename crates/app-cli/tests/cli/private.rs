@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::{
     family::{named, texts},
-    program::{Home, Running, Said, json_of, run, says, until, up, write_private},
+    program::{Home, Running, Said, json_of, run, says, says_sealing, until, up, write_private},
 };
 
 /// Somebody with a node that stays up.
@@ -124,7 +124,12 @@ fn three_people_share_a_private_topic_until_one_is_removed() {
 
     // Without the owner key nobody names an admin, and the file brings it back.
     let file = mika.home.beside("owner.key");
-    let owner = |place: &str| mika.says(&["topic", "owner", "family", place, path(&file)]);
+    let owner = |place: &str| {
+        says_sealing(
+            &mika.home,
+            &["topic", "owner", "family", place, path(&file)],
+        )
+    };
     owner("--to").check(0, &[]);
     let add = ["topic", "admin", "add", "family", "aoi"];
     mika.says(&add)
@@ -210,15 +215,18 @@ fn slow_the_owners_file_alone_brings_a_topic_to_a_clean_machine() {
     let new = named("mika again");
     let wrong = ["topic", "owner", "other", "--from"];
     let file = new.beside("owner.key");
-    mika.says(&["topic", "owner", "family", "--to", path(&file)])
-        .check(0, &[]);
+    says_sealing(
+        &mika.home,
+        &["topic", "owner", "family", "--to", path(&file)],
+    )
+    .check(0, &[]);
     drop(mika);
 
     let empty = new.beside("empty.key");
     write_private(&empty, "");
     says(&new, &[&wrong[..], &[path(&empty)]].concat()).check(9, &["this is not an owner key"]);
-    says(&new, &[&wrong[..], &[path(&file)]].concat()).check(8, &["other"]);
-    says(&new, &["topic", "owner", "family", "--from", path(&file)]).check(0, &[]);
+    says_sealing(&new, &[&wrong[..], &[path(&file)]].concat()).check(8, &["other"]);
+    says_sealing(&new, &["topic", "owner", "family", "--from", path(&file)]).check(0, &[]);
     let new = Person::up(new);
     until("she has the posts and the members", || {
         let members = new.json(&["topic", "members", "family"]);

@@ -353,6 +353,12 @@ pub fn says(home: &Home, args: &[&str]) -> Said {
     run(&mut home.kukuri(args), "")
 }
 
+/// Like [`says`], for a command that needs a passphrase of its own. It gets that of the home.
+pub fn says_sealing(home: &Home, args: &[&str]) -> Said {
+    let mut command = home.kukuri(args);
+    run(command.arg("--passphrase-file").arg(home.passphrase()), "")
+}
+
 /// What a command prints as JSON.
 #[track_caller]
 pub fn json_of(home: &Home, args: &[&str]) -> Value {

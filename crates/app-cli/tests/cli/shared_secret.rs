@@ -46,7 +46,9 @@ fn slow_a_wrong_shared_secret_is_refused_and_never_printed() {
     let scene = Scene::with_node();
     let other = SECRET.replace('f', "e");
     join(&scene, &other).check(0, &[]);
-    let owner_key = scene.run(&["topic", "owner", "lab", "--copy", "--output", "-"]);
+    let passphrase = scene.home.passphrase().display().to_string();
+    let copy = ["topic", "owner", "lab", "--copy", "--output", "-"];
+    let owner_key = scene.run(&[&copy[..], &["--passphrase-file", &passphrase]].concat());
     let as_argument = ["topic", "join", "lab", "--secret-file", SECRET];
     for (said, code, words) in [
         (join(&scene, SECRET), 9, "kukuri topic leave lab"),

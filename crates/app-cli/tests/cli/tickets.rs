@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use crate::program::{Home, Said, json_of, run, says, up};
+use crate::program::{Home, Said, json_of, run, says, says_sealing, up};
 
 /// A home with the private topic `family`, and everything that `topic invite` prints for it.
 fn inviter() -> (Home, Said) {
@@ -60,7 +60,7 @@ fn slow_a_secret_in_the_wrong_place_is_named_and_never_repeated() {
     let ticket = invite.out.trim();
     let file = aoi.beside("key");
     let path = file.to_string_lossy();
-    says(&aoi, &["topic", "owner", "family", "--copy", "--to", &path]).check(0, &[]);
+    says_sealing(&aoi, &["topic", "owner", "family", "--copy", "--to", &path]).check(0, &[]);
     let key = fs::read_to_string(&file).expect("a key");
     let other = says(&aoi, &["topic", "invite", "family"]).out;
     let sentence = format!("Here: <{ticket}>.");
@@ -127,13 +127,17 @@ fn slow_an_owner_key_comes_back_from_a_mail() {
     let (aoi, _) = inviter();
     let file = aoi.beside("key");
     let to = ["topic", "owner", "family", "--to", &file.to_string_lossy()];
-    says(&aoi, &to).check(0, &[]);
+    says(&aoi, &to).check(6, &["--passphrase-file"]);
+    says_sealing(&aoi, &to).check(0, &[]);
     let key = fs::read_to_string(&file).expect("a key");
     fs::remove_file(&file).expect("removed");
-    assert_ne!(says(&aoi, &to).code, Some(0), "the key has moved");
+    assert_ne!(says_sealing(&aoi, &to).code, Some(0), "the key has moved");
     let from = ["topic", "owner", "family", "--from", "-"];
-    run(&mut aoi.kukuri(&from), &mail(&key, "\n")).check(0, &[]);
-    says(&aoi, &to).check(0, &[]);
+    run(&mut aoi.kukuri(&from), &key).check(6, &["--passphrase-file"]);
+    let mut from = aoi.kukuri(&from);
+    from.arg("--passphrase-file").arg(aoi.passphrase());
+    run(&mut from, &mail(&key, "\n")).check(0, &[]);
+    says_sealing(&aoi, &to).check(0, &[]);
 }
 
 #[cfg(unix)]

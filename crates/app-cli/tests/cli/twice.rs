@@ -78,9 +78,18 @@ const COMMANDS: &[(First, &str)] = &[
     (Keeps, "topic move barn --undo"),
     (Removes, "topic move barn --yes"),
     (Keeps, "topic log family"),
-    (Keeps, "topic owner family --copy --to copy.key"),
-    (Removes, "topic owner family --to owner.key"),
-    (Keeps, "topic owner family --from owner.key"),
+    (
+        Keeps,
+        "topic owner family --copy --to copy.key --passphrase-file passphrase",
+    ),
+    (
+        Removes,
+        "topic owner family --to owner.key --passphrase-file passphrase",
+    ),
+    (
+        Keeps,
+        "topic owner family --from owner.key --passphrase-file passphrase",
+    ),
     (Keeps, "join family"),
     (Keeps, "shell family"),
     (Keeps, "post family again --wait 0"),
@@ -167,8 +176,14 @@ const COMMANDS: &[(First, &str)] = &[
     (Keeps, "device remove DEVICE --yes"),
     (Keeps, "topic remove family ken --yes"),
     (Removes, "topic leave family"),
-    (Removes, "topic owner family --to left.key"),
-    (Keeps, "topic owner family --from left.key"),
+    (
+        Removes,
+        "topic owner family --to left.key --passphrase-file passphrase",
+    ),
+    (
+        Keeps,
+        "topic owner family --from left.key --passphrase-file passphrase",
+    ),
     (Keeps, "topic owner family --return"),
     (Removes, "topic leave lobby"),
     (Removes, "topic leave club"),

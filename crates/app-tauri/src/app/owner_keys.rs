@@ -2,12 +2,12 @@
 //!
 //! Must never give a key to the window.
 
-use kukuri_application::client::OwnerAct;
+use kukuri_application::{client::OwnerAct, keys::check_new_passphrase};
 use kukuri_bridge::AppError;
 use kukuri_domain::{AuthorId, TopicRef};
 use kukuri_node::home::in_home_folder;
 use kukuri_window::forms::OwnerKeyView;
-use kukuri_wiring::secret_file::KeyFile;
+use kukuri_wiring::{Passphrase, PassphraseSource, owner_key_file::KeyFile};
 
 use super::App;
 
@@ -29,13 +29,19 @@ impl App {
         Ok(keys.collect())
     }
 
-    /// Moves the key into a new file.
+    /// Moves the key into a new file, which the passphrase seals.
     ///
     /// # Errors
-    /// When the file is there already or cannot be written; then the key stays here.
-    pub async fn move_owner_key(&self, topic: &TopicRef, file: &str) -> Result<(), AppError> {
+    /// When the passphrase is too short, or the file is there already or cannot be written; then the key stays here.
+    pub async fn move_owner_key(
+        &self,
+        topic: &TopicRef,
+        file: &str,
+        passphrase: String,
+    ) -> Result<(), AppError> {
+        check_new_passphrase(&passphrase)?;
         let client = self.client_for(topic).await?;
-        let file = self.key_file(file);
+        let file = self.key_file(file, passphrase);
         Ok(client.move_owner_key(topic, &file).await?)
     }
 
@@ -47,29 +53,32 @@ impl App {
         &self,
         topic: &TopicRef,
         file: &str,
+        passphrase: String,
         act: OwnerAct,
         person: AuthorId,
     ) -> Result<(), AppError> {
         let client = self.client_for(topic).await?;
-        let file = self.key_file(file);
+        let file = self.key_file(file, passphrase);
         Ok(client.borrow_owner_key(topic, &file, act, person).await?)
     }
 
-    fn key_file(&self, file: &str) -> KeyFile<'_> {
-        KeyFile {
-            path: in_home_folder(file.trim().as_ref()),
-            home: &self.home,
-        }
+    fn key_file(&self, file: &str, passphrase: String) -> KeyFile {
+        // The file of an earlier version has no passphrase, so the field may be empty.
+        let given = Passphrase::new(passphrase).map(PassphraseSource::Given);
+        let source = given.unwrap_or(PassphraseSource::Nobody);
+        let path = in_home_folder(file.trim().as_ref());
+        KeyFile::new(path, self.home.clone(), source)
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use kukuri_application::{testing::eventually, views::Role};
-    use kukuri_wiring::secret_file;
+    use kukuri_application::{client::OwnerKeyFile as _, testing::eventually, views::Role};
 
     use super::*;
     use crate::app::tests::app;
+
+    const PASSPHRASE: &str = "correct horse battery";
 
     #[tokio::test(flavor = "multi_thread")]
     async fn the_key_of_a_topic_that_was_left_is_listed_and_moves_into_a_file() {
@@ -88,12 +97,11 @@ mod tests {
             .collect();
         assert_eq!(keys, [(id, true, true)]);
 
-        let file = folder.path().join("key");
-        let moved = app
-            .move_owner_key(&topic, &file.display().to_string())
-            .await;
+        let file = folder.path().join("key").display().to_string();
+        let moved = app.move_owner_key(&topic, &file, PASSPHRASE.into()).await;
         moved.expect("it moves");
-        secret_file::read_owner_key(&file).expect("the file has it");
+        let key = app.key_file(&file, PASSPHRASE.into()).read().await;
+        assert_eq!(key.expect("the file has it").group.local_id(), id);
         assert!(app.owner_keys().await.expect("a list").is_empty());
         app.close().await;
     }
@@ -121,20 +129,24 @@ mod tests {
         assert!(ken.owner_keys().await.expect("a list").is_empty());
 
         let is_here = async || mika.owner_keys().await.expect("a list")[0].is_here;
-        let taken = mika.move_owner_key(&topic, &path("passphrase")).await;
+        let taken = mika
+            .move_owner_key(&topic, &path("passphrase"), PASSPHRASE.into())
+            .await;
         taken.expect_err("the file is there");
         assert!(is_here().await);
         let moved_at = async || mika.owner_keys().await.expect("a list")[0].moved_at;
         assert_eq!(moved_at().await, None);
         let before = owner.now();
-        let moved = mika.move_owner_key(&topic, &path("key")).await;
+        let moved = mika
+            .move_owner_key(&topic, &path("key"), PASSPHRASE.into())
+            .await;
         moved.expect("it moves");
         assert!(!is_here().await);
         assert!((before..=owner.now()).contains(&moved_at().await.expect("a time")));
 
         let with = async |file: &str, act| {
             let done = mika
-                .use_owner_key(&topic, &path(file), act, guest.author())
+                .use_owner_key(&topic, &path(file), PASSPHRASE.into(), act, guest.author())
                 .await;
             assert!(!is_here().await, "the key stayed after {done:?}");
             done

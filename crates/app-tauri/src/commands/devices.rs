@@ -130,8 +130,13 @@ pub async fn owner_keys(app: State<'_, App>) -> Answer<Vec<OwnerKeyView>> {
 
 /// Moves the owner key of a topic into a new file.
 #[tauri::command]
-pub async fn move_owner_key(app: State<'_, App>, topic: TopicRef, file: String) -> Answer<()> {
-    app.move_owner_key(&topic, &file).await
+pub async fn move_owner_key(
+    app: State<'_, App>,
+    topic: TopicRef,
+    file: String,
+    passphrase: String,
+) -> Answer<()> {
+    app.move_owner_key(&topic, &file, passphrase).await
 }
 
 /// Names or removes an admin with the owner key in a file.
@@ -140,8 +145,10 @@ pub async fn use_owner_key(
     app: State<'_, App>,
     topic: TopicRef,
     file: String,
+    passphrase: String,
     act: OwnerAct,
     person: AuthorId,
 ) -> Answer<()> {
-    app.use_owner_key(&topic, &file, act, person).await
+    app.use_owner_key(&topic, &file, passphrase, act, person)
+        .await
 }

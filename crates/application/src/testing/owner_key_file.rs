@@ -2,8 +2,8 @@
 
 use std::sync::OnceLock;
 
-use kukuri_domain::{TopicId, UnixMs};
-use zeroize::Zeroizing;
+use async_trait::async_trait;
+use kukuri_domain::{TopicId, UnixMs, roster::OwnerKey};
 
 use crate::{Code, Failure, catalogue::problems::UserFileProblem, client::OwnerKeyFile};
 
@@ -42,6 +42,7 @@ impl FakeKeyFile {
     }
 }
 
+#[async_trait]
 impl OwnerKeyFile for FakeKeyFile {
     fn name(&self) -> String {
         "owner.key".to_owned()
@@ -51,9 +52,9 @@ impl OwnerKeyFile for FakeKeyFile {
         self.medium == Medium::Pipe
     }
 
-    fn create(&self, line: &str) -> Result<(), Failure> {
+    async fn create(&self, key: &OwnerKey) -> Result<(), Failure> {
         let text = match self.medium {
-            Medium::Disk => format!("{line}\n"),
+            Medium::Disk => key.encode().to_string(),
             Medium::BrokenDisk => String::new(),
             Medium::Pipe => return Ok(()),
         };
@@ -61,13 +62,13 @@ impl OwnerKeyFile for FakeKeyFile {
         created.map_err(|_| UserFileProblem::FileExists { file: self.name() }.into())
     }
 
-    fn read(&self) -> Result<Zeroizing<String>, Failure> {
-        let text = self.text.get().cloned().map(Zeroizing::new);
-        text.ok_or_else(|| {
+    async fn read(&self) -> Result<OwnerKey, Failure> {
+        let text = self.text.get().ok_or_else(|| {
             let file = self.name();
             let cause = "no such file".to_owned();
-            UserFileProblem::FileUnreadable { file, cause }.into()
-        })
+            UserFileProblem::FileUnreadable { file, cause }
+        })?;
+        Ok(OwnerKey::parse(text)?)
     }
 
     fn record_move(&self, topic: TopicId, at: UnixMs) {
@@ -79,22 +80,24 @@ impl OwnerKeyFile for FakeKeyFile {
 ///
 /// # Panics
 /// When a promise is broken.
-pub fn check_owner_key_file(file: &dyn OwnerKeyFile) {
+pub async fn check_owner_key_file(file: &dyn OwnerKeyFile) {
+    let key = |byte| OwnerKey::from_bytes(&[byte; 64]).expect("a key");
     assert!(!file.is_stream());
-    assert_eq!(file.read().expect_err("it is absent").code, Code::NotFound);
-    file.create("first").expect("created");
-    let refused = file.create("second").expect_err("it exists");
+    let absent = file.read().await.expect_err("it is absent");
+    assert_eq!(absent.code, Code::NotFound);
+    file.create(&key(1)).await.expect("created");
+    let refused = file.create(&key(2)).await.expect_err("it exists");
     assert_eq!(refused.code, Code::Usage);
     assert!(refused.message.contains(&file.name()));
-    assert_eq!(file.read().expect("it is there").as_str(), "first\n");
+    assert_eq!(file.read().await, Ok(key(1)));
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    #[test]
-    fn the_fake_keeps_the_contract() {
-        check_owner_key_file(&FakeKeyFile::new(Medium::Disk));
+    #[tokio::test]
+    async fn the_fake_keeps_the_contract() {
+        check_owner_key_file(&FakeKeyFile::new(Medium::Disk)).await;
     }
 }

@@ -51,9 +51,9 @@ const NAME_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const EXPORT_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "Without --nsec, kukuri encrypts the key with a passphrase (NIP-49, ncryptsec1...). Many Nostr programs\n\
-         can open such a key.",
-        "--nsec がなければ、kukuri は鍵をパスフレーズで暗号化する（NIP-49、ncryptsec1...）。\n\
+        "Without --nsec, kukuri encrypts the key with a passphrase of at least 12 characters (NIP-49,\n\
+         ncryptsec1...). Many Nostr programs can open such a key.",
+        "--nsec がなければ、kukuri は鍵を 12 文字以上のパスフレーズで暗号化する（NIP-49、ncryptsec1...）。\n\
          多くの Nostr プログラムで開ける。",
     ),
     Examples(&[

@@ -452,8 +452,8 @@ pub struct OwnerArgs {
     #[arg(help = shared::topic())]
     pub topic: String,
     #[arg(help = pick(
-        "Move the owner key into this new file, which only you can read",
-        "所有者の鍵を、自分だけが読める新しいファイルに移す",
+        "Move the owner key into this new file, encrypted with a passphrase of at least 12 characters",
+        "所有者の鍵を、12 文字以上のパスフレーズで暗号化して、この新しいファイルに移す",
     ))]
     #[arg(
         long = "output",
@@ -473,6 +473,13 @@ pub struct OwnerArgs {
     ))]
     #[arg(long, value_name = "FILE")]
     pub from: Option<PathBuf>,
+    #[arg(help = pick(
+        "File whose first line is the passphrase of the owner key; without it, kukuri asks on the \
+         terminal",
+        "最初の行が所有者の鍵のパスフレーズであるファイル。省略するとターミナルで尋ねる",
+    ))]
+    #[arg(long, value_name = "FILE", conflicts_with = "returns")]
+    pub passphrase_file: Option<PathBuf>,
     #[arg(help = pick(
         "Join again with the owner key on this device, and remove your earlier member keys",
         "このデバイスにある所有者の鍵で参加し直し、以前の自分のメンバーの鍵を外す",
@@ -825,8 +832,8 @@ const OWNER_EXAMPLES: AfterHelp = AfterHelp(&[
     ),
     Examples(&[
         "kukuri topic create family",
-        "kukuri topic owner family --output owner.key",
-        "kukuri topic owner family --from owner.key",
+        "kukuri topic owner family --output owner.key --passphrase-file ~/.export-passphrase",
+        "kukuri topic owner family --from owner.key --passphrase-file ~/.export-passphrase",
         "kukuri topic owner family --return",
     ]),
 ]);

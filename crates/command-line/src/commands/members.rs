@@ -27,7 +27,7 @@ use kukuri_terminal::{
     references::{author_of, parse_id},
     render, text,
 };
-use kukuri_wiring::{Access, Need, secret_file::KeyFile, user_file};
+use kukuri_wiring::{Access, Need, Reason, owner_key_file::KeyFile, user_file};
 use moves::Consent;
 use secrets::{read_owner_key, read_ticket};
 use serde_json::json;
@@ -501,17 +501,17 @@ pub(super) async fn name_admin(
 pub(super) async fn owner(args: &ProfileArgs, options: &OwnerArgs) -> Result<(), Failure> {
     let file = options.to.as_deref().or(options.from.as_deref());
     let file = in_home_folder(file.unwrap_or(Path::new("")));
+    let home = home_of(args)?;
+    let passphrase_file = options.passphrase_file.as_deref();
+    let console = Console::of_process(args.json);
+    let source = crate::person::passphrase_from(console, passphrase_file, &file, Reason::OwnerKey);
+    let key_file = KeyFile::new(file.clone(), home.clone(), source);
     let key = match options.from {
-        Some(_) => Some(read_owner_key(&file)?),
+        Some(_) => Some(key_file.open(&read_owner_key(&file)?).await?.encode()),
         None => None,
     };
     with_topic(args, &options.topic, async |access, console, topic| {
         let client = access.client();
-        let home = home_of(args)?;
-        let key_file = KeyFile {
-            path: file.clone(),
-            home: &home,
-        };
         if let Some(key) = key {
             let was_in = client.topic(topic).await.is_ok_and(|view| view.standing.is_some());
             client.take_owner_key(topic, &key).await?;

@@ -16,6 +16,9 @@ use crate::{
     topic::{GroupId, TopicName},
 };
 
+/// The first bytes of a key that a passphrase seals. An unsealed one begins with its topic's id, which is a hash.
+const SEALED_MARK: &[u8] = b"kukuri sealed v1";
+
 /// The owner key, and for which topic.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct OwnerKey {
@@ -68,6 +71,9 @@ pub enum OwnerKeyError {
     /// The text holds a secret of another kind.
     #[error("this is {0}, not an owner key")]
     OtherKind(SecretKind),
+    /// A passphrase seals the key, so [`OwnerKey::find_sealed`] must be used.
+    #[error("this owner key is encrypted with a passphrase")]
+    Sealed,
     /// The text holds different owner keys.
     #[error("the text holds more than one owner key")]
     Several,
@@ -90,13 +96,30 @@ impl From<FindError> for OwnerKeyError {
 impl OwnerKey {
     /// The text to keep. It is a secret.
     pub fn encode(&self) -> Zeroizing<String> {
+        secret_text::encode(OWNER_KEY_PREFIX, &self.to_bytes())
+    }
+
+    /// The text for the [bytes](Self::to_bytes) of a key after they were sealed. It has the same form as any owner key,
+    /// so it survives a mail, and is recognised where it does not belong.
+    pub fn encode_sealed(sealed: &[u8]) -> Zeroizing<String> {
+        secret_text::encode(OWNER_KEY_PREFIX, &[SEALED_MARK, sealed].concat())
+    }
+
+    /// Finds what [`encode_sealed`](Self::encode_sealed) was given. Returns `None` if the text has no sealed key.
+    pub fn find_sealed(text: &str) -> Option<Vec<u8>> {
+        let bytes = secret_text::find(SecretKind::OwnerKey, text).ok()?;
+        bytes.strip_prefix(SEALED_MARK).map(<[u8]>::to_vec)
+    }
+
+    /// The bytes that the text holds. They are a secret.
+    pub fn to_bytes(&self) -> Zeroizing<Vec<u8>> {
         let way_back = self.way_back.as_ref().map(WayBack::encode);
         let parts = [
             &self.group.0[..],
             self.secret.expose(),
             &way_back.unwrap_or_default(),
         ];
-        secret_text::encode(OWNER_KEY_PREFIX, &Zeroizing::new(parts.concat()))
+        Zeroizing::new(parts.concat())
     }
 
     /// The name of the topic, if the way back has the statement by which this key founded it.
@@ -115,7 +138,17 @@ impl OwnerKey {
     /// # Errors
     /// [`OwnerKeyError`].
     pub fn parse(text: &str) -> Result<Self, OwnerKeyError> {
-        let bytes = secret_text::find(SecretKind::OwnerKey, text)?;
+        Self::from_bytes(&secret_text::find(SecretKind::OwnerKey, text)?)
+    }
+
+    /// Reads what [`to_bytes`](Self::to_bytes) has written.
+    ///
+    /// # Errors
+    /// [`OwnerKeyError::Invalid`], [`OwnerKeyError::Sealed`].
+    pub fn from_bytes(bytes: &[u8]) -> Result<Self, OwnerKeyError> {
+        if bytes.starts_with(SEALED_MARK) {
+            return Err(OwnerKeyError::Sealed);
+        }
         let (group, rest) = bytes.split_first_chunk().ok_or(OwnerKeyError::Invalid)?;
         let (secret, rest) = rest.split_first_chunk().ok_or(OwnerKeyError::Invalid)?;
         let key = Self {

@@ -54,9 +54,15 @@ async fn desktop_a_backup_brings_everything_back() -> anyhow::Result<()> {
     let key = folder.path().join("family.key");
     window.click("Move to a file").await?;
     let field = window.find(".owner-key input").await?;
-    field
-        .send_keys(&format!("{}{ENTER}", key.display()))
-        .await?;
+    field.send_keys(&key.display().to_string()).await?;
+    for (label, end) in [
+        ("Passphrase", String::new()),
+        ("Repeat the passphrase", ENTER.to_string()),
+    ] {
+        let field = format!("//label[.='{label}']/following::input[1]");
+        let field = window.find_by_path(&field).await?;
+        field.send_keys(&format!("{PASSPHRASE}{end}")).await?;
+    }
     window.named("Use the file").await?;
     keep(&window, "owner-key-en.png").await?;
     marks.push(std::fs::read_to_string(key)?.trim().to_owned());

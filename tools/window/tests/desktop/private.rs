@@ -7,8 +7,9 @@ use std::os::unix::fs::PermissionsExt as _;
 
 use anyhow::{Context as _, ensure};
 use kukuri_application::testing::deadline;
-use kukuri_domain::roster::OwnerKey;
+use kukuri_domain::{TopicName, roster::OwnerKey};
 use kukuri_harness::node::eventually;
+use kukuri_node::{Home, control};
 use kukuri_window_harness::window::{AppProfile, Screen, Window};
 use serde_json::Value;
 
@@ -178,12 +179,9 @@ async fn desktop_a_private_topic_in_three_windows() -> anyhow::Result<()> {
     at_aoi.quit().await?;
 
     // The pages got the invite where it was asked for, and no key.
-    let key = folder.join("owner.key");
-    let to = key.to_str().context("a path")?;
-    let owner = ["topic", "owner", "family", "--copy", "--to", to];
-    let said = mika.kukuri(&owner)?.output().await?;
-    ensure!(said.status.success(), "{said:?}");
-    let key = std::fs::read_to_string(key)?;
+    let home = Home::locate(Some(&mika.home()), "default")?;
+    let node = control::attach(&home).await?.context("her app runs")?;
+    let key = node.owner_key("family".parse::<TopicName>()?).await?;
     let secret = OwnerKey::parse(key.trim())?.secret;
     let bytes = secret.expose();
     let marks = [

@@ -3,6 +3,7 @@ import { useEffect, useId, useState } from "react";
 import { Button } from "../../components/Button";
 import { FileField } from "../../components/FileField";
 import { ErrorNotice } from "../../components/Notice";
+import { SecretField } from "../../components/SecretField";
 import { useAsking } from "../../components/useAsking";
 import { isolated, nameOf, shortNpub } from "../../domain/names";
 import { useText } from "../../i18n";
@@ -12,16 +13,19 @@ import { useOwn } from "../../stores/app/app";
 import { useRoster, useRosterOf } from "../../stores/private/roster";
 import { useToasts } from "../../stores/app/toasts";
 import { useUnheard } from "../../stores/private/unheard";
+import { useBackupPassphrase } from "./useBackupPassphrase";
 
 type FormProps = { topic: string; onEnd: () => void };
 
 export function MoveOwnerKey({ topic, onEnd }: FormProps) {
   const t = useText();
   const p = t.devices.owner;
-  const { isBusy, error, ask } = useAsking();
+  const { isBusy, error, ask, forget } = useAsking();
   const [file, setFile] = useState("");
+  const isWeak = error?.problem.kind === "weak_passphrase";
+  const { passphrase, isRepeated, fields } = useBackupPassphrase(isWeak, forget);
   const move = async () => {
-    await ipc.moveOwnerKey(topic, file);
+    await ipc.moveOwnerKey(topic, file, passphrase);
     useToasts.getState().show({ kind: "done", text: (text) => text.devices.owner.moved });
     onEnd();
   };
@@ -30,7 +34,7 @@ export function MoveOwnerKey({ topic, onEnd }: FormProps) {
       className="backup-form"
       onSubmit={(event) => {
         event.preventDefault();
-        void ask(move);
+        if (isRepeated()) void ask(move);
       }}
     >
       <FileField
@@ -42,8 +46,9 @@ export function MoveOwnerKey({ topic, onEnd }: FormProps) {
         help={t.devices.fileHelp}
         onText={setFile}
       />
+      {fields}
       <p className="owner-key-means">{p.moves}</p>
-      {error === null ? null : <ErrorNotice error={error} title={p.notMoved} />}
+      {error === null || isWeak ? null : <ErrorNotice error={error} title={p.notMoved} />}
       <div className="device-buttons">
         <Button look="main" type="submit" aria-busy={isBusy}>
           {p.move}
@@ -63,6 +68,7 @@ export function UseOwnerKey({ topic, onEnd }: FormProps) {
   const group = useId();
   const { isBusy, error, ask, forget } = useAsking();
   const [file, setFile] = useState("");
+  const [passphrase, setPassphrase] = useState("");
   const [chosen, setChosen] = useState<MemberView | null>(null);
   useEffect(() => void useRoster.getState().load(topic), [topic]);
   const others = useRosterOf(topic)?.members.filter(({ author }) => author.pubkey !== own?.pubkey);
@@ -72,8 +78,10 @@ export function UseOwnerKey({ topic, onEnd }: FormProps) {
     ? [removal.noPosts(name), removal.seen(name), removal.keeps(name)]
     : [admin.can(name), admin.cannot];
   const fileWrong = error === null ? undefined : p.fileWrong[error.code];
+  const passphraseWrong = error === null ? undefined : p.passphraseWrong[error.code];
   const act = async ({ author }: MemberView) => {
-    await ipc.withOwnerKey(topic, file, removes ? "remove" : "name_admin", author.pubkey);
+    const what = removes ? "remove" : "name_admin";
+    await ipc.withOwnerKey(topic, file, passphrase, what, author.pubkey);
     useToasts.getState().show({
       kind: "done",
       text: (text) => (removes ? text.private.removal.doneHere : text.private.admin.done)(name),
@@ -93,6 +101,16 @@ export function UseOwnerKey({ topic, onEnd }: FormProps) {
         help={fileWrong ?? p.borrowed}
         onText={(text) => {
           setFile(text);
+          forget();
+        }}
+      />
+      <SecretField
+        label={t.itsPassphrase}
+        value={passphrase}
+        isWrong={passphraseWrong !== undefined}
+        help={passphraseWrong ?? p.passphraseHelp}
+        onChange={(text) => {
+          setPassphrase(text);
           forget();
         }}
       />
@@ -125,7 +143,9 @@ export function UseOwnerKey({ topic, onEnd }: FormProps) {
           ))}
         </ul>
       )}
-      {error === null || fileWrong !== undefined ? null : <ErrorNotice error={error} />}
+      {error === null || (fileWrong ?? passphraseWrong) !== undefined ? null : (
+        <ErrorNotice error={error} />
+      )}
       <div className="device-buttons">
         <Button onClick={onEnd}>{t.cancel}</Button>
         {chosen === null ? null : (

@@ -137,6 +137,7 @@ impl From<OwnerKeyError> for Failure {
             OwnerKeyError::OtherKind(kind) => {
                 MemberProblem::SecretAsOwnerKey { found: kind.into() }
             }
+            OwnerKeyError::Sealed => MemberProblem::SealedOwnerKey,
             OwnerKeyError::Several => MemberProblem::SeveralOwnerKeys,
             OwnerKeyError::TextTooLong => MemberProblem::LongOwnerKeyText,
         })

@@ -155,6 +155,10 @@ problems! {
             "this is {found}, not an owner key",
             "これは{found}で、所有者の鍵ではありません",
             remedy = MemberRemedy::for_secret(*found);
+        SealedOwnerKey => Ticket,
+            "this owner key is encrypted with a passphrase",
+            "この所有者の鍵はパスフレーズで暗号化されています",
+            remedy = MemberRemedy::for_secret(kukuri_domain::roster::SecretKind::OwnerKey.into());
         SeveralOwnerKeys => Ticket,
             "the text holds more than one owner key",
             "所有者の鍵が複数含まれています",

@@ -4,13 +4,14 @@
 //! process, because the file is the caller's. It must never delete a key before reading it back from the file, and
 //! never keep a borrowed one.
 
+use async_trait::async_trait;
 use kukuri_domain::{AuthorId, TopicId, TopicRef, UnixMs, roster::OwnerKey};
 use serde::Deserialize;
-use zeroize::Zeroizing;
 
 use crate::{Failure, catalogue::problems::UserFileProblem, client::Client};
 
 /// The port to a file that the user has named for an owner key.
+#[async_trait]
 pub trait OwnerKeyFile: Send + Sync {
     /// Its name, for messages.
     fn name(&self) -> String;
@@ -18,17 +19,17 @@ pub trait OwnerKeyFile: Send + Sync {
     /// Whether it is a pipe or a device, which cannot be read back.
     fn is_stream(&self) -> bool;
 
-    /// Creates it with one line of text. When this returns `Ok`, the file survives a power cut.
+    /// Creates it with the key, which a passphrase seals. When this returns `Ok`, the file survives a power cut.
     ///
     /// # Errors
-    /// If it exists or cannot be written; then nothing has changed.
-    fn create(&self, line: &str) -> Result<(), Failure>;
+    /// If it exists or cannot be written, or the passphrase is missing or too short; then nothing has changed.
+    async fn create(&self, key: &OwnerKey) -> Result<(), Failure>;
 
-    /// Reads its text.
+    /// Reads its key. The files of earlier versions are not sealed, and need no passphrase.
     ///
     /// # Errors
-    /// If it cannot be read.
-    fn read(&self) -> Result<Zeroizing<String>, Failure>;
+    /// If it cannot be read, holds no owner key, or the passphrase does not open it.
+    async fn read(&self) -> Result<OwnerKey, Failure>;
 
     /// Records in the profile when a topic's key moved here. A failure is only logged, because the key has
     /// moved anyway.
@@ -56,7 +57,7 @@ impl Client {
         topic: &TopicRef,
         file: &dyn OwnerKeyFile,
     ) -> Result<(), Failure> {
-        write_and_check(&self.owner_key(topic).await?, file)
+        write_and_check(&OwnerKey::parse(&self.owner_key(topic).await?)?, file).await
     }
 
     /// Copies the owner key into a new file, and then deletes it on this device.
@@ -69,15 +70,14 @@ impl Client {
         topic: &TopicRef,
         file: &dyn OwnerKeyFile,
     ) -> Result<(), Failure> {
-        let key = self.owner_key(topic).await?;
+        let key = OwnerKey::parse(&self.owner_key(topic).await?)?;
         if file.is_stream() {
             return Err(UserFileProblem::OwnerKeyIntoStream.into());
         }
-        // The topic may have been left, so its id comes from the key.
-        let id = OwnerKey::parse(&key)?.group.local_id();
-        write_and_check(&key, file)?;
+        write_and_check(&key, file).await?;
         self.forget_owner_key(topic).await?;
-        file.record_move(id, self.now());
+        // The topic may have been left, so its id comes from the key.
+        file.record_move(key.group.local_id(), self.now());
         Ok(())
     }
 
@@ -93,7 +93,7 @@ impl Client {
         act: OwnerAct,
         person: AuthorId,
     ) -> Result<(), Failure> {
-        let key = OwnerKey::parse(&file.read()?)?.encode();
+        let key = file.read().await?.encode();
         let was_here = self.has_owner_key(topic).await?;
         self.take_owner_key(topic, &key).await?;
         let done = match act {
@@ -107,9 +107,9 @@ impl Client {
     }
 }
 
-fn write_and_check(key: &str, file: &dyn OwnerKeyFile) -> Result<(), Failure> {
-    file.create(key)?;
-    if file.is_stream() || file.read().is_ok_and(|kept| kept.trim_end() == key) {
+async fn write_and_check(key: &OwnerKey, file: &dyn OwnerKeyFile) -> Result<(), Failure> {
+    file.create(key).await?;
+    if file.is_stream() || file.read().await.is_ok_and(|kept| kept == *key) {
         return Ok(());
     }
     Err(UserFileProblem::OwnerKeyNotKept { file: file.name() }.into())
@@ -149,7 +149,8 @@ mod tests {
         let client = &node.client;
         let topic = found(&node.client, "family").await;
         let occupied = FakeKeyFile::new(Medium::Disk);
-        occupied.create("a letter").expect("created");
+        let copied = client.copy_owner_key(&topic, &occupied).await;
+        copied.expect("copied");
         for (file, code) in [
             (occupied, Code::Usage),
             (FakeKeyFile::new(Medium::Pipe), Code::Usage),
@@ -169,7 +170,7 @@ mod tests {
         client.move_owner_key(&topic, &file).await.expect("moved");
         assert_eq!(client.has_owner_key(&topic).await, Ok(false));
         assert_eq!(file.recorded_move(), Some((id, client.now())));
-        let key = OwnerKey::parse(&file.read().expect("it is there"));
+        let key = file.read().await;
         assert_eq!(key.expect("an owner key").group.local_id(), id);
     }
 

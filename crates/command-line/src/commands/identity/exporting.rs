@@ -2,6 +2,7 @@
 //!
 //! Must never print the key in the clear unless somebody has confirmed it.
 
+use kukuri_application::keys::check_new_passphrase;
 use kukuri_domain::words;
 use kukuri_node::{Code, Failure};
 use kukuri_terminal::{asking, console::Console, failure::nothing_changed, language::say};
@@ -51,6 +52,7 @@ pub(super) async fn run(
                 ),
             )
         })?;
+        check_new_passphrase(passphrase.clone().into_bytes())?;
         ncryptsec(&secret, &passphrase).map_err(failed)
     });
     print(console, "ncryptsec", &sealed.await??)

@@ -106,7 +106,7 @@ pub fn read_ticket(from: Option<&Path>, what: &str) -> Result<Zeroizing<String>,
 /// The text with an owner key, from a file, standard input or the terminal.
 pub fn read_owner_key(from: &Path) -> Result<Zeroizing<String>, Failure> {
     if from != Path::new("-") || !has_terminal() {
-        return secret_file::read_owner_key(from);
+        return secret_file::read_key_text(from);
     }
     let is_incomplete = |text: &str| {
         SecretKind::in_text(text).is_some() && OwnerKey::parse(text) == Err(OwnerKeyError::Invalid)
