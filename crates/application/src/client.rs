@@ -24,7 +24,6 @@ mod shortcuts;
 mod table;
 #[cfg(test)]
 mod tests;
-mod text;
 
 use std::sync::{Arc, Weak};
 

@@ -651,6 +651,7 @@ pub enum Command {
     #[command(after_help = COMPLETIONS_EXAMPLES)]
     Completions {
         #[arg(help = pick("Which shell", "シェルの種類"))]
+        #[arg(value_parser = any_case::any_case::<clap_complete::Shell>())]
         shell: clap_complete::Shell,
     },
     #[command(about = pick(
@@ -1037,6 +1038,7 @@ const DEMO_EXAMPLES: AfterHelp = AfterHelp(&[
 ]);
 
 mod after_help;
+mod any_case;
 mod attention;
 mod backup;
 mod bookmarks;

@@ -9,6 +9,7 @@ pub mod bookmarks;
 pub mod community;
 pub mod config;
 pub mod conversation;
+pub mod dash;
 pub mod devices;
 pub mod doctor;
 pub mod entries;

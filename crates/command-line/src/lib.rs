@@ -150,8 +150,9 @@ fn settings_in(args: impl Iterator<Item = OsString>) -> Vec<String> {
     settings
 }
 
-async fn dispatch(cli: Cli, demo: fn(Demo) -> Pending<'static>) -> Result<(), Failure> {
+async fn dispatch(mut cli: Cli, demo: fn(Demo) -> Pending<'static>) -> Result<(), Failure> {
     let args = &cli.profile;
+    let _spooled = commands::dash::resolve(args, &mut cli.command).await?;
     match cli.command {
         Command::Join { topic, public, yes } => join::run(args, &topic, public, yes).await,
         Command::Up { port, metrics, web } => up::run(args, port, metrics, web).await,

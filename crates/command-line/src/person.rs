@@ -3,7 +3,7 @@
 //! Must never take a passphrase from an argument or a variable, which other programs can read, and
 //! never ask where nobody can answer.
 
-use std::path::Path;
+use std::{path::Path, sync::OnceLock};
 
 use async_trait::async_trait;
 use kukuri_application::keys::PASSPHRASE_CHARS_MIN;
@@ -57,14 +57,18 @@ impl Person for Terminal {
     }
 }
 
-/// This file, or the terminal, if there is one. Warns of a file that other users can read.
+/// This file, standard input for `-`, or the terminal, if there is one. Warns of a file that other users can read.
 pub fn passphrase_from(
     console: Console,
     file: Option<&Path>,
     vault: &Path,
     reason: Reason,
 ) -> PassphraseSource {
-    let Some(file) = file.map(in_home_folder) else {
+    let is_input = file == Some(Path::new("-"));
+    if is_input && !has_terminal() {
+        return PassphraseSource::StandardInput(OnceLock::new());
+    }
+    let Some(file) = file.filter(|_| !is_input).map(in_home_folder) else {
         return passphrase_at_prompt(vault, reason);
     };
     if let Some(finding) = secret_file::find_exposure(&file) {

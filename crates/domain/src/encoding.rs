@@ -1,68 +1,81 @@
-//! Text from outside, in files, pipes and pastes: encodings, byte-order marks, line ends.
+//! Text from outside, in files, pipes and pastes: its encoding, its line ends and its fixed words.
 //!
-//! Owns what counts as text and where a line ends. Must never guess at an encoding: text in another
-//! one than UTF-8 is refused by its name.
+//! Text is UTF-8, unless a byte-order mark says that it is UTF-16. Must never guess at an encoding (ADR 0118).
 
 use std::borrow::Cow;
 
+use encoding_rs::{DecoderResult, UTF_8};
 use thiserror::Error;
 
-/// The byte-order mark, which Windows editors write before UTF-8.
+/// The byte-order mark, which Windows programs write before a text.
 pub const MARK: char = '\u{FEFF}';
 
-/// `\n` and `\r` in UTF-16.
-const LINE_ENDS: [u16; 2] = [0x0A, 0x0D];
-
-/// Why bytes are no text.
+/// The error for bytes that do not decode, or that decode to a zero.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
-pub enum NotText {
-    /// They are text in an encoding that is not taken.
-    #[error("is {0} text, and UTF-8 is expected")]
-    Encoding(&'static str),
-    /// There is a zero byte, which no text has.
-    #[error("is not text: byte {} is zero", .byte + 1)]
-    Zero {
-        /// How many bytes stand before it.
-        byte: usize,
-    },
-    /// They are no UTF-8.
-    #[error("is not UTF-8 at byte {byte}")]
-    NotUtf8 {
-        /// How many bytes are right before the first wrong one.
-        byte: usize,
-    },
-}
-
-impl NotText {
-    /// Whether all of the input is in another encoding, and not only this piece wrong.
-    pub fn is_whole_input(&self) -> bool {
-        matches!(self, NotText::Encoding(_))
-    }
+#[error("is not UTF-8 text at line {line}")]
+pub struct NotText {
+    /// The first wrong line, counted from 1.
+    pub line: u64,
 }
 
 /// The text of these bytes, without the byte-order mark before it. Line ends stay as they are.
 ///
 /// # Errors
 /// [`NotText`].
-pub fn text_of(bytes: &[u8]) -> Result<&str, NotText> {
-    if let Some(name) = foreign_encoding(bytes) {
-        return Err(NotText::Encoding(name));
+pub fn text_of(bytes: &[u8]) -> Result<String, NotText> {
+    let (text, _, is_malformed) = UTF_8.decode(bytes);
+    if !is_malformed && !text.contains('\0') {
+        return Ok(text.into_owned());
     }
-    line_of(bytes)
+    let wrong = text.find(['\0', char::REPLACEMENT_CHARACTER]);
+    let before = with_plain_line_ends(&text[..wrong.unwrap_or(0)]);
+    let line = before.split('\n').count() as u64;
+    Err(NotText { line })
 }
 
-/// The same for a line that is not the first: what it begins with says nothing about an encoding.
-///
-/// # Errors
-/// [`NotText::Zero`], [`NotText::NotUtf8`].
-pub fn line_of(bytes: &[u8]) -> Result<&str, NotText> {
-    let text = std::str::from_utf8(bytes).map_err(|error| NotText::NotUtf8 {
-        byte: error.valid_up_to(),
-    })?;
-    match bytes.iter().position(|byte| *byte == 0) {
-        Some(byte) => Err(NotText::Zero { byte }),
-        None => Ok(text.trim_start_matches(MARK)),
+/// The text of these bytes with U+FFFD for what does not decode. It is for searching something that checks itself,
+/// such as an invite in a mail, where the words around it do not matter.
+pub fn lossy_text_of(bytes: &[u8]) -> String {
+    UTF_8.decode(bytes).0.into_owned()
+}
+
+/// Decodes as [`text_of`] does, piece by piece, for input that is used before it ends.
+pub struct Decoder(encoding_rs::Decoder);
+
+impl Default for Decoder {
+    fn default() -> Self {
+        Self(UTF_8.new_decoder())
     }
+}
+
+impl std::fmt::Debug for Decoder {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Decoder(..)")
+    }
+}
+
+impl Decoder {
+    /// Appends the text of the next bytes. An empty piece ends the input, and must be the last. What does not decode
+    /// becomes a zero, which no text has.
+    pub fn decode(&mut self, mut bytes: &[u8], text: &mut String) {
+        let is_last = bytes.is_empty();
+        loop {
+            let (result, read) = self
+                .0
+                .decode_to_string_without_replacement(bytes, text, is_last);
+            bytes = &bytes[read..];
+            match result {
+                DecoderResult::InputEmpty => return,
+                DecoderResult::Malformed(..) => text.push('\0'),
+                DecoderResult::OutputFull => text.reserve(bytes.len() + 16),
+            }
+        }
+    }
+}
+
+/// Whether somebody has typed this fixed word, in any letter case and with any blanks around it.
+pub fn is_word(typed: &str, word: &str) -> bool {
+    typed.trim().eq_ignore_ascii_case(word)
 }
 
 /// The same text with `\n` at the end of each line, whichever system wrote it.
@@ -72,37 +85,6 @@ pub fn with_plain_line_ends(text: &str) -> Cow<'_, str> {
     } else {
         Cow::Borrowed(text)
     }
-}
-
-/// The encoding in which a text begins, if it is not UTF-8 and shows what it is: by its byte-order
-/// mark, or by the zeros that UTF-16 and UTF-32 put into Latin text.
-pub fn foreign_encoding(start: &[u8]) -> Option<&'static str> {
-    match start {
-        [0xFF, 0xFE, 0, 0, ..] | [0, 0, 0xFE, 0xFF, ..] => Some("UTF-32"),
-        [0xFF, 0xFE, ..] | [0xFE, 0xFF, ..] => Some("UTF-16"),
-        [1..=0xFF, 0, 0, 0, ..] | [0, 0, 0, 1..=0xFF, ..] => Some("UTF-32"),
-        [1..=0xFF, 0, ..] | [0, 1..=0xFF, ..] => Some("UTF-16"),
-        _ => None,
-    }
-}
-
-/// The first line of a text in UTF-16 that begins with its byte-order mark; `None` for all else.
-pub fn line_of_marked_utf16(bytes: &[u8]) -> Option<String> {
-    let number: fn([u8; 2]) -> u16 = match bytes {
-        [0xFF, 0xFE, ..] => u16::from_le_bytes,
-        [0xFE, 0xFF, ..] => u16::from_be_bytes,
-        _ => return None,
-    };
-    let (pairs, _) = bytes[2..].as_chunks::<2>();
-    let units = pairs.iter().map(|pair| number(*pair));
-    let line = units.take_while(|unit| !LINE_ENDS.contains(unit));
-    // Room for all at once: a growing buffer would leave copies of a secret behind.
-    let mut text = String::with_capacity(2 * bytes.len());
-    for c in char::decode_utf16(line) {
-        // Half a character: these are other bytes.
-        text.push(c.ok()?);
-    }
-    Some(text)
 }
 
 /// A key or an id in one of the forms of NIP-19, as it was written: QR codes have it in capitals, and
@@ -136,53 +118,66 @@ mod tests {
         text.encode_utf16().flat_map(number).collect()
     }
 
-    #[test]
-    fn a_mark_is_no_part_of_the_text() {
-        assert_eq!(text_of("\u{FEFF}猫\r\n".as_bytes()), Ok("猫\r\n"));
-        assert_eq!(text_of(b""), Ok(""));
-        assert_eq!(text_of(b"a"), Ok("a"));
+    fn in_pieces(bytes: &[u8], size: usize) -> String {
+        let mut decoder = Decoder::default();
+        let mut text = String::new();
+        for piece in bytes.chunks(size).chain([&[][..]]) {
+            decoder.decode(piece, &mut text);
+        }
+        text
     }
 
     #[test]
-    fn other_encodings_are_refused_by_name() {
-        for text in ["\u{FEFF}hi", "hi", "\u{FEFF}猫"] {
-            for number in [u16::to_le_bytes, u16::to_be_bytes] {
-                let bytes = utf16(text, number);
-                assert_eq!(
-                    text_of(&bytes),
-                    Err(NotText::Encoding("UTF-16")),
-                    "{text:?}"
-                );
-            }
-        }
+    fn a_mark_names_the_encoding_and_is_no_part_of_the_text() {
+        let text = "《猫》 é😊\r\n";
+        let marked = format!("{MARK}{text}");
         for bytes in [
-            &b"\xFF\xFE\0\0h\0\0\0"[..],
-            b"\0\0\xFE\xFF\0\0\0h",
-            b"h\0\0\0",
-            b"\0\0\0h",
+            text.as_bytes(),
+            marked.as_bytes(),
+            &utf16(&marked, u16::to_le_bytes),
+            &utf16(&marked, u16::to_be_bytes),
         ] {
-            assert_eq!(text_of(bytes), Err(NotText::Encoding("UTF-32")));
+            assert_eq!(text_of(bytes).as_deref(), Ok(text));
+            assert_eq!(lossy_text_of(bytes), text);
         }
-        assert_eq!(text_of(b"sch\xF6n"), Err(NotText::NotUtf8 { byte: 3 }));
-        assert_eq!(text_of(b"abc\0"), Err(NotText::Zero { byte: 3 }));
+        assert_eq!(text_of(b"").as_deref(), Ok(""));
+        assert_eq!(text_of("\u{FFFD}".as_bytes()).as_deref(), Ok("\u{FFFD}"));
+    }
+
+    #[test]
+    fn all_else_is_refused_with_its_line() {
+        for (bytes, line) in [
+            (&b"a\r\nb\rsch\xF6n\n"[..], 3),
+            (b"a\nb\0", 2),
+            // EUC-JP, UTF-16 without a mark, half a character of UTF-16, and UTF-32.
+            (b"\xA4\xA2", 1),
+            (b"h\0i\0", 1),
+            (b"\xFF\xFE\n\0\x00\xD8", 2),
+            (b"\xFF\xFE\0\0h\0\0\0", 1),
+        ] {
+            assert_eq!(text_of(bytes), Err(NotText { line }), "{bytes:?}");
+        }
+        assert_eq!(lossy_text_of(b"sch\xF6n"), "sch\u{FFFD}n");
+    }
+
+    proptest::proptest! {
+        #[test]
+        fn parser_pieces_decode_like_the_whole(
+            mark in proptest::sample::select(vec![&b""[..], b"\xEF\xBB\xBF", b"\xFF\xFE", b"\xFE\xFF"]),
+            text in ".{0,40}",
+            rest in proptest::collection::vec(proptest::num::u8::ANY, 0..4),
+            size in 1..50_usize,
+        ) {
+            let bytes = [mark, text.as_bytes(), &rest].concat();
+            let pieces = Some(in_pieces(&bytes, size)).filter(|text| !text.contains('\0'));
+            proptest::prop_assert_eq!(pieces, text_of(&bytes).ok());
+        }
     }
 
     #[test]
     fn line_ends_of_all_systems_are_the_same() {
         assert_eq!(with_plain_line_ends("a\r\nb\rc\nd"), "a\nb\nc\nd");
         assert!(matches!(with_plain_line_ends("a\nb"), Cow::Borrowed(_)));
-    }
-
-    #[test]
-    fn marked_utf16_is_read_and_nothing_else() {
-        for number in [u16::to_le_bytes, u16::to_be_bytes] {
-            for end in ["", "\r\n", "\n《", "\r"] {
-                let bytes = utf16(&format!("\u{FEFF}《猫》 é{end}"), number);
-                assert_eq!(line_of_marked_utf16(&bytes).as_deref(), Some("《猫》 é"));
-            }
-        }
-        assert_eq!(line_of_marked_utf16(b"hi"), None);
-        assert_eq!(line_of_marked_utf16(b"\xFF\xFE\x00\xD8"), None);
     }
 
     #[test]

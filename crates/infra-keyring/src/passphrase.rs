@@ -7,11 +7,12 @@
 
 use std::{
     fmt, fs,
-    io::{self, BufRead as _, Read as _},
+    io::{self, BufRead, Read as _},
     path::{Path, PathBuf},
+    sync::OnceLock,
 };
 
-use kukuri_domain::encoding::{MARK, line_of_marked_utf16};
+use kukuri_domain::encoding::{Decoder, MARK, text_of};
 use kukuri_ports::VaultError;
 use thiserror::Error;
 use unicode_normalization::UnicodeNormalization as _;
@@ -35,6 +36,10 @@ pub struct Passphrase {
     plain: Zeroizing<Vec<u8>>,
     /// The bytes as they were given, with which earlier versions sealed.
     given: Zeroizing<Vec<u8>>,
+    /// The other reading of a file that is not UTF-8, which is tried if `plain` opens nothing.
+    other: Option<Zeroizing<Vec<u8>>>,
+    /// Whether it is text, and no key of random bytes.
+    is_text: bool,
 }
 
 impl PartialEq for Passphrase {
@@ -59,19 +64,29 @@ impl Passphrase {
         Self::of_forms(plain, given)
     }
 
-    /// The first line of a file that begins so. `line_bytes` of it were the line for earlier
-    /// versions, which knew `\n` only.
-    fn of_file(start: &[u8], line_bytes: usize) -> Result<Self, PassphraseError> {
-        let line = &start[..line_bytes];
-        let is_end = |byte: &u8| matches!(byte, b'\n' | b'\r');
-        let end = line.iter().rposition(|byte| !is_end(byte));
+    /// The first line of a file that begins with the bytes `start`, which decode to `decoded`.
+    ///
+    /// Releases up to 0.5.0 also sealed with a file that is not UTF-8: with its text if they could decode it as UTF-16,
+    /// and otherwise with its bytes up to the first `\n`. So such a file has both readings, the likelier one first.
+    fn of_file(start: &[u8], decoded: &str) -> Result<Self, PassphraseError> {
+        let line = start
+            .split(|byte| *byte == b'\n')
+            .next()
+            .unwrap_or_default();
+        let end = line.iter().rposition(|byte| *byte != b'\r');
         let given = Zeroizing::new(line[..end.map_or(0, |at| at + 1)].to_vec());
-        let plain = match (line_of_marked_utf16(start), std::str::from_utf8(&given)) {
-            (Some(text), _) => plain_form(&Zeroizing::new(text)),
-            (None, Ok(text)) => plain_form(text.split('\r').next().unwrap_or_default()),
-            (None, Err(_)) => given.clone(),
+        let text = plain_form(decoded.split(['\r', '\n']).next().unwrap_or_default());
+        let is_text = text_of(start).map(Zeroizing::new).is_ok();
+        let (plain, other) = match std::str::from_utf8(&given) {
+            Ok(_) => (text, None),
+            Err(_) if is_text => (text, Some(given.clone())),
+            Err(_) => (given.clone(), Some(text)),
         };
-        Self::of_forms(plain, given)
+        Ok(Self {
+            other,
+            is_text,
+            ..Self::of_forms(plain, given)?
+        })
     }
 
     fn of_forms(
@@ -81,12 +96,18 @@ impl Passphrase {
         if plain.is_empty() {
             return Err(PassphraseError::Empty);
         }
-        Ok(Self { plain, given })
+        Ok(Self {
+            is_text: std::str::from_utf8(&plain).is_ok(),
+            plain,
+            given,
+            other: None,
+        })
     }
 
-    /// Whether it is text, and no key of random bytes.
-    fn is_text(&self) -> bool {
-        std::str::from_utf8(&self.plain).is_ok()
+    /// The passphrase in the other reading of its file, if it has one.
+    fn other_reading(&self) -> Option<Self> {
+        // An empty reading has sealed nothing.
+        Self::of_forms(self.other.clone()?, self.given.clone()).ok()
     }
 
     /// Whether it is text that begins or ends with white space.
@@ -176,6 +197,8 @@ pub enum PassphraseSource {
     Given(Passphrase),
     /// The first line of a file that only its owner can write (`keyring.passphrase_file`).
     File(PathBuf),
+    /// The first line of standard input, which is read once and then kept here.
+    StandardInput(OnceLock<Passphrase>),
     /// A person at a terminal.
     Prompt(Prompt),
     /// There is nobody to ask: the vault answers [`VaultError::PassphraseNeeded`].
@@ -187,6 +210,7 @@ impl fmt::Debug for PassphraseSource {
         f.write_str(match self {
             PassphraseSource::Given(_) => "Given(..)",
             PassphraseSource::File(_) => "File(..)",
+            PassphraseSource::StandardInput(_) => "StandardInput(..)",
             PassphraseSource::Prompt(_) => "Prompt(..)",
             PassphraseSource::Nobody => "Nobody",
         })
@@ -234,6 +258,12 @@ pub enum PassphraseError {
     /// The passphrase of the file is wrong, and the file is in another encoding than UTF-8.
     #[error("the passphrase in {} does not open the keys, and it is not UTF-8 text; save the file as UTF-8", .path.display())]
     NotUtf8 {
+        /// The file.
+        path: PathBuf,
+    },
+    /// The file of a new passphrase is no text.
+    #[error("the passphrase file {} is not UTF-8 text; convert it to UTF-8", .path.display())]
+    NotText {
         /// The file.
         path: PathBuf,
     },
@@ -288,7 +318,11 @@ impl PassphraseSource {
         let mut attempt = 1;
         loop {
             let opened = self.for_opening(attempt).and_then(|passphrase| {
-                open(&passphrase).map_err(|error| match error {
+                let opened = match (open(&passphrase), passphrase.other_reading()) {
+                    (Err(VaultError::WrongPassphrase), Some(other)) => open(&other),
+                    (opened, _) => opened,
+                };
+                opened.map_err(|error| match error {
                     VaultError::WrongPassphrase => self.wrong(&passphrase),
                     other => other,
                 })
@@ -306,7 +340,7 @@ impl PassphraseSource {
     /// [`VaultError::PassphraseNeeded`], [`VaultError::Locked`] with a [`PassphraseError`].
     pub fn for_creating(&self) -> Result<Passphrase, VaultError> {
         let PassphraseSource::Prompt(prompt) = self else {
-            return self.without_asking();
+            return self.without_asking().and_then(|it| self.refuse_bytes(it));
         };
         let mut failure = PassphraseError::Differs;
         for attempt in 1..=PROMPT_ATTEMPTS_MAX {
@@ -327,14 +361,27 @@ impl PassphraseSource {
 
     /// The error for a passphrase of this source that opened nothing.
     pub fn wrong(&self, passphrase: &Passphrase) -> VaultError {
-        match self {
-            PassphraseSource::File(path) if !passphrase.is_text() => {
-                PassphraseError::NotUtf8 { path: path.clone() }.into()
-            }
-            PassphraseSource::File(path) if passphrase.is_padded() => {
-                VaultError::PaddedPassphrase(path.clone())
-            }
+        match self.path() {
+            Some(path) if !passphrase.is_text => PassphraseError::NotUtf8 { path }.into(),
+            Some(path) if passphrase.is_padded() => VaultError::PaddedPassphrase(path),
             _ => VaultError::WrongPassphrase,
+        }
+    }
+
+    /// Refuses a new passphrase from a file that is no text. Nobody could type it, or save the file in another editor.
+    fn refuse_bytes(&self, passphrase: Passphrase) -> Result<Passphrase, VaultError> {
+        match self.path() {
+            Some(path) if !passphrase.is_text => Err(PassphraseError::NotText { path }.into()),
+            _ => Ok(passphrase),
+        }
+    }
+
+    /// The file, as an error names it.
+    fn path(&self) -> Option<PathBuf> {
+        match self {
+            PassphraseSource::File(path) => Some(path.clone()),
+            PassphraseSource::StandardInput(_) => Some("-".into()),
+            _ => None,
         }
     }
 
@@ -342,6 +389,13 @@ impl PassphraseSource {
         match self {
             PassphraseSource::Given(passphrase) => Ok(passphrase.clone()),
             PassphraseSource::File(path) => Ok(from_file(path)?),
+            PassphraseSource::StandardInput(kept) => {
+                if let Some(passphrase) = kept.get() {
+                    return Ok(passphrase.clone());
+                }
+                let read = read_first_line(io::stdin().lock(), Path::new("-"))?;
+                Ok(kept.get_or_init(|| read).clone())
+            }
             PassphraseSource::Prompt(_) | PassphraseSource::Nobody => {
                 Err(VaultError::PassphraseNeeded)
             }
@@ -364,23 +418,34 @@ fn from_file(path: &Path) -> Result<Passphrase, PassphraseError> {
         let path = path.to_owned();
         return Err(PassphraseError::Exposed { path, mode });
     }
+    // A larger buffer would keep a copy of the passphrase.
+    read_first_line(io::BufReader::with_capacity(1, file), path)
+}
 
+/// Reads no further than the first line, because a pipe may stay open.
+fn read_first_line(from: impl BufRead, path: &Path) -> Result<Passphrase, PassphraseError> {
+    let path = path.to_owned();
+    let bytes_max = FILE_LINE_BYTES_MAX as usize;
     // Room for the longest line at once: a growing buffer would leave copies behind.
-    let mut start = Zeroizing::new(Vec::with_capacity(2 * FILE_LINE_BYTES_MAX as usize));
-    let mut reader = io::BufReader::with_capacity(1, file.take(FILE_LINE_BYTES_MAX + 1));
-    let line_bytes = reader.read_until(b'\n', &mut start).map_err(unreadable)?;
-    if line_bytes as u64 > FILE_LINE_BYTES_MAX && !start.contains(&b'\r') {
-        return Err(PassphraseError::LongFile {
-            path: path.to_owned(),
-        });
+    let mut start = Zeroizing::new(Vec::with_capacity(bytes_max + 1));
+    let mut decoded = Zeroizing::new(String::with_capacity(2 * bytes_max));
+    let mut decoder = Decoder::default();
+    for byte in from.take(FILE_LINE_BYTES_MAX + 1).bytes() {
+        let byte = byte.map_err(|source| PassphraseError::Unreadable {
+            path: path.clone(),
+            source,
+        })?;
+        start.push(byte);
+        decoder.decode(&[byte], &mut decoded);
+        if decoded.ends_with('\n') {
+            break;
+        }
     }
-    if line_of_marked_utf16(&start).map(Zeroizing::new).is_some() {
-        // There the byte of a line end may be half of another character.
-        reader.read_to_end(&mut start).map_err(unreadable)?;
+    let has_end = |bytes: &[u8]| bytes[..bytes_max].contains(&b'\n') || bytes.contains(&b'\r');
+    if start.len() > bytes_max && !has_end(&start) {
+        return Err(PassphraseError::LongFile { path });
     }
-    Passphrase::of_file(&start, line_bytes).map_err(|_| PassphraseError::EmptyFile {
-        path: path.to_owned(),
-    })
+    Passphrase::of_file(&start, &decoded).map_err(|_| PassphraseError::EmptyFile { path })
 }
 
 /// Returns the mode of a file that holds a secret, if it lets others replace the secret.

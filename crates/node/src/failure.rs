@@ -74,7 +74,7 @@ impl From<ConfigError> for Failure {
             ConfigError::Encoding { path, why } => {
                 let cause = format!("{path} {why}");
                 Self::from(FileProblem::ConfigUnreadable { cause })
-                    .remedy(FileRemedy::for_encoding(&why))
+                    .remedy(FileRemedy::ConvertToUtf8)
             }
             ConfigError::Flag(text) => {
                 let argument = format!("--set {text}");

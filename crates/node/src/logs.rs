@@ -101,8 +101,9 @@ impl LogOptions {
             text: text.to_owned(),
         };
         // The filter's parser takes any bare word for the name of a module.
-        let is_bare = text.chars().all(|c| c.is_ascii_alphanumeric());
-        let directives = match text.to_ascii_lowercase().as_str() {
+        let word = text.trim().to_ascii_lowercase();
+        let is_bare = word.chars().all(|c| c.is_ascii_alphanumeric());
+        let directives = match word.as_str() {
             "off" => "off".to_owned(),
             level @ ("error" | "warn" | "info" | "debug" | "trace") => {
                 format!("warn,kukuri={level}")

@@ -185,10 +185,15 @@ impl Config {
     /// # Errors
     /// [`ConfigError`], with the key's name.
     pub fn load(path: &Path) -> Result<Loaded, ConfigError> {
-        let text = fs::read_to_string(path).map_err(|source| ConfigError::Read {
+        let unreadable = |source| ConfigError::Read {
             path: path.to_owned(),
             source,
-        })?;
+        };
+        let bytes = fs::read(path).map_err(unreadable)?;
+        let (text, _, is_malformed) = encoding_rs::UTF_8.decode(&bytes);
+        if is_malformed {
+            return Err(unreadable(io::Error::other("it is not UTF-8 text")));
+        }
         let mut loaded = Self::parse(&text).map_err(|error| ConfigError::Form {
             path: path.to_owned(),
             text: error.to_string().trim_end().to_owned(),

@@ -292,16 +292,7 @@ impl Chat {
             }
             Step::Typed(Some(Typed::Line(line))) => return self.take_line(&line).await,
             Step::Typed(Some(Typed::Tab(typed))) => self.complete(&typed),
-            Step::Typed(Some(Typed::NotText { line, why })) => {
-                let failure = input::not_text(line, why);
-                if why.is_whole_input() {
-                    return Err(failure);
-                }
-                self.refuse(&failure.hint(
-                    "messages are text; convert the input to UTF-8",
-                    "メッセージは文字です。入力を UTF-8 に変換してください",
-                ));
-            }
+            Step::Typed(Some(Typed::NotText(why))) => self.refuse(&input::not_text(why)),
             Step::Typed(Some(Typed::End) | None) if self.has_commands => {
                 return Ok(Some(Ended::Left));
             }

@@ -1,7 +1,6 @@
 //! What comes from standard input that is no terminal, and from files: lines of text, or all of it.
 //!
-//! Owns where a line ends (LF, CRLF, and the CR of old Macs) and the errors for input that is no text.
-//! `kukuri_domain::encoding` decides what counts as text.
+//! Owns where a line ends (LF, CRLF, and the CR of old Macs). `kukuri_domain::encoding` decides what counts as text.
 
 use std::{
     io::{self, BufRead, IsTerminal as _},
@@ -11,7 +10,7 @@ use std::{
 use kukuri_application::catalogue::Words;
 pub use kukuri_application::{catalogue::failure::not_text_in, client::parse_time};
 use kukuri_domain::{
-    encoding::{self, NotText},
+    encoding::{Decoder, MARK, NotText},
     words,
 };
 use kukuri_node::Failure;
@@ -30,32 +29,59 @@ const LINE_BYTES_MAX: usize = 256 * 1024;
 pub fn read_lines() -> mpsc::Receiver<Typed> {
     let (sender, receiver) = mpsc::channel(LINES_CAPACITY);
     std::thread::spawn(move || {
-        let mut lines = Lines::new(io::stdin().lock(), LINE_BYTES_MAX);
-        loop {
-            let typed = match lines.read_next() {
-                Ok(Some(line)) => typed(&line),
-                Ok(None) | Err(_) => Typed::End,
-            };
-            let is_last = match &typed {
-                Typed::NotText { why, .. } => why.is_whole_input(),
-                typed => *typed == Typed::End,
-            };
-            if sender.blocking_send(typed).is_err() || is_last {
-                return;
-            }
-        }
+        let send = |typed| sender.blocking_send(typed).is_ok();
+        // An input that fails has ended too.
+        let _ = split_lines(io::stdin().lock(), send);
+        send(Typed::End);
     });
     receiver
 }
 
-fn typed(line: &Line) -> Typed {
-    match line.text() {
-        Ok(text) => Typed::Line(text.to_owned()),
-        Err(why) => Typed::NotText {
-            line: line.number,
-            why,
-        },
+/// Hands each line to `take` as soon as it has ended, until `take` returns `false`.
+fn split_lines(mut from: impl BufRead, mut take: impl FnMut(Typed) -> bool) -> io::Result<()> {
+    let mut decoder = Decoder::default();
+    let mut line = String::new();
+    let mut number = 1;
+    let mut is_after_cr = false;
+    loop {
+        let bytes = match from.fill_buf() {
+            Err(error) if error.kind() == io::ErrorKind::Interrupted => continue,
+            filled => filled?,
+        };
+        let read = bytes.len();
+        let mut text = String::new();
+        decoder.decode(bytes, &mut text);
+        from.consume(read);
+        for c in text.chars() {
+            match c {
+                '\n' if is_after_cr => {}
+                '\n' | '\r' => {
+                    if !take(typed(&line, number)) {
+                        return Ok(());
+                    }
+                    line.clear();
+                    number += 1;
+                }
+                c if line.len() < LINE_BYTES_MAX => line.push(c),
+                _ => {}
+            }
+            is_after_cr = c == '\r';
+        }
+        if read == 0 {
+            if !line.is_empty() {
+                take(typed(&line, number));
+            }
+            return Ok(());
+        }
     }
+}
+
+fn typed(line: &str, number: u64) -> Typed {
+    if line.contains('\0') {
+        return Typed::NotText(NotText { line: number });
+    }
+    // Files that were joined have a byte-order mark at the beginning of each.
+    Typed::Line(line.trim_start_matches(MARK).to_owned())
 }
 
 /// The name of standard input in a message.
@@ -78,15 +104,9 @@ pub fn unreadable(name: &Words, error: &io::Error) -> Words {
     )
 }
 
-/// The error for a line of standard input that is no text. It speaks of the whole input where that
-/// is in another encoding.
-pub fn not_text(line: u64, why: NotText) -> Failure {
-    let name = if why.is_whole_input() {
-        standard_input()
-    } else {
-        words!("line {line} of standard input", "標準入力の {line} 行目")
-    };
-    not_text_in(&name, why)
+/// The error for standard input that is no text.
+pub fn not_text(why: NotText) -> Failure {
+    not_text_in(&standard_input(), why)
 }
 
 /// Says that something was read from standard input although neither `-` nor a file asked for it: in
@@ -108,88 +128,6 @@ pub fn tell_of_unasked(bytes: usize, is_json: bool) {
     console::aside(&told);
 }
 
-/// The lines of an input, whichever system wrote it.
-pub struct Lines<R> {
-    from: R,
-    bytes_max: usize,
-    number: u64,
-    /// Whether the last line ended with CR, which an LF may follow.
-    is_after_cr: bool,
-}
-
-/// A line without its end.
-#[derive(Debug)]
-pub struct Line {
-    /// Counts from 1.
-    pub number: u64,
-    /// What it holds, or the beginning of that.
-    pub bytes: Vec<u8>,
-    /// Whether it was longer than what is kept.
-    pub is_cut: bool,
-}
-
-impl Line {
-    /// Its text, without a byte-order mark: files that were joined have one at the beginning of each.
-    ///
-    /// # Errors
-    /// [`NotText`]; the first line shows whether the whole input is in another encoding.
-    pub fn text(&self) -> Result<&str, NotText> {
-        match self.number {
-            1 => encoding::text_of(&self.bytes),
-            _ => encoding::line_of(&self.bytes),
-        }
-    }
-}
-
-impl<R: BufRead> Lines<R> {
-    /// Of each line `bytes_max` bytes are kept.
-    pub fn new(from: R, bytes_max: usize) -> Self {
-        Self {
-            from,
-            bytes_max,
-            number: 0,
-            is_after_cr: false,
-        }
-    }
-
-    /// The next line; `None` after the last.
-    ///
-    /// # Errors
-    /// That of the input.
-    pub fn read_next(&mut self) -> io::Result<Option<Line>> {
-        let mut line = Line {
-            number: self.number + 1,
-            bytes: Vec::new(),
-            is_cut: false,
-        };
-        loop {
-            let bytes = match self.from.fill_buf() {
-                Err(error) if error.kind() == io::ErrorKind::Interrupted => continue,
-                filled => filled?,
-            };
-            if bytes.is_empty() {
-                return Ok((self.number == line.number).then_some(line));
-            }
-            if std::mem::take(&mut self.is_after_cr) && bytes[0] == b'\n' {
-                self.from.consume(1);
-                continue;
-            }
-            self.number = line.number;
-            let end = bytes.iter().position(|byte| matches!(byte, b'\n' | b'\r'));
-            self.is_after_cr = end.is_some_and(|at| bytes[at] == b'\r');
-            let piece = &bytes[..end.unwrap_or(bytes.len())];
-            let kept = piece.len().min(self.bytes_max - line.bytes.len());
-            line.is_cut |= kept < piece.len();
-            line.bytes.extend_from_slice(&piece[..kept]);
-            let used = piece.len() + usize::from(end.is_some());
-            self.from.consume(used);
-            if end.is_some() {
-                return Ok(Some(line));
-            }
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use std::io::Read;
@@ -197,18 +135,21 @@ mod tests {
     use super::*;
 
     fn typed_of(bytes: &[u8]) -> Vec<Typed> {
-        let from = io::BufReader::with_capacity(7, bytes);
-        let mut lines = Lines::new(from, LINE_BYTES_MAX);
-        let lines = std::iter::from_fn(|| lines.read_next().expect("memory can be read"));
-        lines.map(|line| typed(&line)).collect()
+        let mut lines = Vec::new();
+        let take = |line| {
+            lines.push(line);
+            true
+        };
+        split_lines(io::BufReader::with_capacity(7, bytes), take).expect("memory can be read");
+        lines
     }
 
     fn line(text: &str) -> Typed {
         Typed::Line(text.to_owned())
     }
 
-    fn not_text(line: u64, why: NotText) -> Typed {
-        Typed::NotText { line, why }
+    fn not_text(line: u64) -> Typed {
+        Typed::NotText(NotText { line })
     }
 
     #[test]
@@ -237,32 +178,29 @@ mod tests {
                 self.0.read(into)
             }
         }
-        let mut lines = Lines::new(io::BufReader::new(Open(b"one\r")), LINE_BYTES_MAX);
-        let one = lines.read_next().expect("it can be read").expect("a line");
-        assert_eq!(one.text(), Ok("one"));
+        let mut first = None;
+        let take = |line| {
+            first = Some(line);
+            false
+        };
+        split_lines(io::BufReader::new(Open(b"a\r")), take).expect("it can be read");
+        assert_eq!(first, Some(line("a")));
     }
 
     #[test]
     fn a_line_that_is_no_text_is_named_and_the_next_one_is_read() {
         assert_eq!(
-            typed_of(b"\xe7\x8c\xab\nab\xffc\n\0d\ne"),
-            [
-                line("猫"),
-                not_text(2, NotText::NotUtf8 { byte: 2 }),
-                not_text(3, NotText::Zero { byte: 0 }),
-                line("e")
-            ]
+            typed_of(b"\xe7\x8c\xab\nab\xe9\n\0d\ne\ncaf\xe9"),
+            [line("猫"), not_text(2), not_text(3), line("e"), not_text(5)]
         );
     }
 
     #[test]
-    fn utf16_is_known_by_its_first_line() {
-        for text in ["\u{FEFF}hello\r\n", "hello\r\n"] {
-            for number in [u16::to_le_bytes, u16::to_be_bytes] {
-                let bytes: Vec<u8> = text.encode_utf16().flat_map(number).collect();
-                let first = typed_of(&bytes).swap_remove(0);
-                assert_eq!(first, not_text(1, NotText::Encoding("UTF-16")));
-            }
+    fn utf16_is_read_by_its_mark() {
+        for number in [u16::to_le_bytes, u16::to_be_bytes] {
+            // Each of these characters has the byte of a line feed in it.
+            let bytes = Vec::from_iter("\u{FEFF}《上😊\r\nb".encode_utf16().flat_map(number));
+            assert_eq!(typed_of(&bytes), [line("《上😊"), line("b")]);
         }
     }
 

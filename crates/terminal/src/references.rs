@@ -4,7 +4,7 @@
 
 use chrono::Local;
 use kukuri_application::views::{AuthorView, PostView};
-use kukuri_domain::{AuthorId, EventRef, TopicRef, words};
+use kukuri_domain::{AuthorId, EventRef, TopicRef, encoding::is_word, words};
 use kukuri_node::{Client, Code, Failure, client::ReadQuery};
 
 use crate::{failure::is_older_node, language::say, render::Render, text};
@@ -26,7 +26,7 @@ const LAST: &str = "last";
 
 /// Reads how a post is named.
 pub fn post_ref(text: &str) -> Result<PostName, Failure> {
-    if text.trim() == LAST {
+    if is_word(text, LAST) {
         return Ok(PostName::Last);
     }
     let id = text.parse().map_err(|error| {
@@ -171,7 +171,7 @@ pub async fn mark_names(client: &Client, render: &mut Render<Local>) {
 pub async fn author_of(client: &Client, who: &str) -> Result<AuthorView, Failure> {
     let who = who.trim();
     // So the reader's own posts are signed.
-    if who == say!("you", "自分") || who == "you" {
+    if who == say!("you", "自分") || is_word(who, "you") {
         return Ok(client.author().into());
     }
     client.find_author(who).await?.ok_or_else(|| {

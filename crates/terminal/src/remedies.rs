@@ -212,14 +212,6 @@ fn file(remedy: &FileRemedy) -> Spelling {
             "for example --set discovery.mdns.enabled=false",
             "例: --set discovery.mdns.enabled=false",
         ),
-        SaveAsUtf8 if cfg!(windows) => Append(
-            ", or convert it: (Get-Content FILE) | Set-Content -Encoding utf8 FILE",
-            "。変換するには: (Get-Content FILE) | Set-Content -Encoding utf8 FILE",
-        ),
-        SaveAsUtf8 => Append(
-            ", or convert it: iconv -f UTF-16 -t UTF-8 FILE",
-            "。変換するには: iconv -f UTF-16 -t UTF-8 FILE",
-        ),
         MakeRoom
         | MakeProfileWritable
         | AllowProfileAccess

@@ -52,12 +52,7 @@ pub enum Typed {
     /// A line.
     Line(String),
     /// A line that is no text.
-    NotText {
-        /// Which line of the input, from 1.
-        line: u64,
-        /// What it is.
-        why: NotText,
-    },
+    NotText(NotText),
     /// Tab, with what stands before the cursor; [`Screen::complete`] answers it.
     Tab(String),
     /// Ctrl-C.

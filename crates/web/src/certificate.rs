@@ -9,7 +9,7 @@ use std::{
 };
 
 use kukuri_application::catalogue::problems::BrowserProblem;
-use kukuri_domain::UnixMs;
+use kukuri_domain::{UnixMs, encoding::lossy_text_of};
 use kukuri_node::{Failure, config::WebSettings, failure::not_written, home::replace_private};
 use rcgen::{CertificateParams, DnType, ExtendedKeyUsagePurpose, KeyPair};
 use rustls::{
@@ -173,12 +173,17 @@ fn read(chain_file: &Path, key_file: &Path) -> Result<Arc<CertifiedKey>, Browser
         file: file.display().to_string(),
         cause: cause.to_string(),
     };
-    let chain = CertificateDer::pem_file_iter(chain_file).and_then(Iterator::collect);
-    let chain: Vec<_> = chain.map_err(|error| unusable(chain_file, &error))?;
+    let read_pem = |file: &Path| match fs::read(file) {
+        Ok(bytes) => Ok(lossy_text_of(&bytes).into_bytes()),
+        Err(error) => Err(unusable(file, &error)),
+    };
+    let chain: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(&read_pem(chain_file)?).collect();
+    let chain = chain.map_err(|error| unusable(chain_file, &error))?;
     if chain.is_empty() {
         return Err(unusable(chain_file, &"it has no certificate"));
     }
-    let key = PrivateKeyDer::from_pem_file(key_file).map_err(|error| unusable(key_file, &error))?;
+    let key = PrivateKeyDer::from_pem_slice(&read_pem(key_file)?);
+    let key = key.map_err(|error| unusable(key_file, &error))?;
     let pair = CertifiedKey::from_der(chain, key, &ring::default_provider());
     Ok(Arc::new(pair.map_err(|error| unusable(key_file, &error))?))
 }

@@ -9,6 +9,7 @@ use std::{
 };
 
 use kukuri_bridge::requests::FoundSecret;
+use kukuri_domain::encoding::lossy_text_of;
 use serde::Serialize;
 use zeroize::Zeroizing;
 
@@ -39,7 +40,7 @@ impl DroppedFile {
         File::open(path)?
             .take(FILE_BYTES_MAX)
             .read_to_end(&mut bytes)?;
-        let text = Zeroizing::new(String::from_utf8_lossy(&bytes).into_owned());
+        let text = Zeroizing::new(lossy_text_of(&bytes));
         let secret = FoundSecret::in_text(&text);
         let ticket = (secret == Some(FoundSecret::Ticket)).then(|| text.to_string());
         Ok(Self { secret, ticket })

@@ -10,15 +10,17 @@ use std::{
 
 use kukuri_application::catalogue::{
     Words,
+    failure::not_text_in,
     findings::Finding,
     problems::{UserFileProblem, UserFileRemedy},
 };
 use kukuri_domain::{
-    encoding::{foreign_encoding, text_of},
+    encoding::{lossy_text_of, text_of},
     roster::{
         OWNER_KEY_PREFIX, OwnerKeyError, PAIRING_PREFIX, SECRET_TEXT_BYTES_MAX, SecretKind,
         TICKET_PREFIX,
     },
+    words,
 };
 use kukuri_infra_keyring::mode_if_others_can_write;
 use kukuri_node::{Failure, exposure::is_readable_by_others};
@@ -85,42 +87,40 @@ pub fn refuse_as_name(path: &Path) -> Result<(), Failure> {
     Err(Failure::from(problem).remedy(UserFileRemedy::NameFileWith { secret }))
 }
 
-/// Reads a text that may hold a ticket or an owner key. Stops one byte after
-/// [`SECRET_TEXT_BYTES_MAX`], so that a parser refuses a longer text.
+/// Reads a text in which a ticket or an owner key is searched for. Such a secret is ASCII and has a checksum, so the
+/// encoding of the words around it does not matter.
 ///
 /// # Errors
 /// The system's error.
 pub fn read_text(from: impl Read) -> io::Result<Zeroizing<String>> {
+    Ok(Zeroizing::new(lossy_text_of(&read_bytes(from)?)))
+}
+
+/// Stops one byte after [`SECRET_TEXT_BYTES_MAX`], so that a parser refuses a longer text.
+fn read_bytes(from: impl Read) -> io::Result<Zeroizing<Vec<u8>>> {
     let limit = SECRET_TEXT_BYTES_MAX + 1;
     // Allocate once: a growing buffer would leave copies of the secret behind.
     let mut bytes = Zeroizing::new(Vec::with_capacity(limit));
     from.take(limit as u64).read_to_end(&mut bytes)?;
-    if let Ok(text) = text_of(&bytes) {
-        return Ok(Zeroizing::new(text.to_owned()));
-    }
-    // A secret is ASCII and has a checksum, so the encoding of the words around it does not matter.
-    // UTF-16 and UTF-32 only add zeros to ASCII.
-    let has_zeros = foreign_encoding(&bytes).is_some() && bytes.len() < limit;
-    let kept = bytes.iter().filter(|byte| !has_zeros || **byte != 0);
-    let mut text = Zeroizing::new(String::with_capacity(bytes.len()));
-    text.extend(kept.map(|byte| {
-        if byte.is_ascii() {
-            char::from(*byte)
-        } else {
-            '?'
-        }
-    }));
-    Ok(text)
+    Ok(bytes)
 }
 
-/// Reads the file of a shared secret, by the rules of a passphrase file: `warn` is called if other users can read it.
-///
-/// The text is whole, with its white space. It is decoded and limited as by [`read_text`].
+/// Reads the file of a shared secret, or standard input for `-`, by the rules of a passphrase file: `warn` is called if
+/// other users can read it. The text is whole, with its white space.
 ///
 /// # Errors
-/// When the file cannot be read, or other users can write to it.
+/// When the file cannot be read or is no text, or other users can write to it.
 pub fn read_secret(path: &Path, warn: impl FnOnce(Words)) -> Result<Zeroizing<String>, Failure> {
+    // A shared secret has no checksum, so any replaced character would give another topic.
+    let decode = |bytes: &[u8], name: Words| {
+        let text = text_of(bytes).map(Zeroizing::new);
+        text.map_err(|why| not_text_in(&name, why))
+    };
     let not_read = |error: io::Error| user_file::not_read(path, &error);
+    if path == Path::new("-") {
+        let bytes = read_bytes(io::stdin().lock()).map_err(not_read)?;
+        return decode(&bytes, words!("standard input", "標準入力"));
+    }
     // Closing a second handle of the database would release this process's locks on it.
     if user_file::is_open_database(path) {
         return Err(not_read(io::ErrorKind::InvalidData.into()));
@@ -131,7 +131,9 @@ pub fn read_secret(path: &Path, warn: impl FnOnce(Words)) -> Result<Zeroizing<St
         let mode = format!("{mode:04o}");
         return Err(UserFileProblem::SecretFileWritable { file, mode }.into());
     }
-    let text = read_text(file).map_err(not_read)?;
+    let name = path.display();
+    let bytes = read_bytes(file).map_err(not_read)?;
+    let text = decode(&bytes, words!("{name}", "「{name}」"))?;
     if let Some(finding) = find_exposure(path) {
         warn(finding.words());
     }

@@ -144,7 +144,7 @@ fn slow_input_that_is_no_text_is_refused_with_its_place() {
     let home = Home::new();
     run(&mut home.kukuri(&["topic", "join", "lobby"]), "").check(0, &[]);
     let mut post = home.kukuri(&["post", "lobby", "-", "--wait", "0"]);
-    run_with_bytes(&mut post, b"caf\xe9").check(2, &["not UTF-8 at byte 3", "  do: "]);
+    run_with_bytes(&mut post, b"caf\xe9").check(2, &["not UTF-8 text at line 1", "  do: "]);
     let read = run(&mut home.kukuri(&["--json", "read", "lobby"]), "");
     assert!(read.out.contains("\"posts\":[]"), "{read:#?}");
 
@@ -153,7 +153,7 @@ fn slow_input_that_is_no_text_is_refused_with_its_place() {
         // No letter that an id could have.
         b"one\nzzz\xe9\nthree\n",
     );
-    let refused = "line 2 of standard input is not UTF-8 at byte 3";
+    let refused = "standard input is not UTF-8 text at line 2";
     said.check(9, &[refused, "  do: ", "1 line could not be sent"]);
     let read = run(&mut home.kukuri(&["read", "lobby"]), "");
     let has = |text| read.out.contains(text);

@@ -13,7 +13,7 @@ use crate::program::{Running, through_shell};
 use crate::{
     commands::Scene,
     entries::{joined, put},
-    program::{Home, piped, run, write_private},
+    program::{Home, json_of, piped, run, write_private},
 };
 
 fn given(command: &mut Command, input: &[u8]) -> Output {
@@ -73,30 +73,74 @@ fn slow_what_is_read_without_being_asked_for_is_told() {
 
 #[test]
 #[ignore = "starts the program: cargo xtask test slow"]
-fn slow_a_pipe_in_another_encoding_is_refused_as_a_whole() {
+fn slow_utf16_is_read_by_its_mark_and_refused_without_one() {
     let home = Home::new();
-    let input = utf16("\u{FEFF}one\r\ntwo\r\n");
-    for (args, input) in [
-        (&["join", "lobby"][..], &input[..]),
-        (&["join", "lobby"], &utf16("one\ntwo\n")),
-        (&["post", "lobby", "-", "--wait", "0"], &input),
-        (&["shell", "lobby", "--wait", "0"], &input),
-        (&["kv", "import", "lobby", "-"], &input),
-        (&["identity", "import", "-", "--yes"], &input),
+    let json = |args: &[&str]| json_of(&home, args);
+    for (args, text) in [
+        (&["join", "lobby"][..], "一"),
+        (&["post", "lobby", "-", "--wait", "0"], "二"),
+        (&["shell", "lobby", "--wait", "0"], "post 三"),
+        (
+            &["kv", "import", "lobby", "-", "--wait", "0"],
+            "{\"a\":\"猫\"}",
+        ),
     ] {
-        let said = given(&mut home.kukuri(args), input);
+        let input = utf16(&format!("\u{FEFF}{text}\r\n"));
+        let said = given(&mut home.kukuri(args), &input);
+        assert!(said.status.success(), "{args:?}: {said:?}");
+        let said = given(&mut home.kukuri(args), &input[2..]);
         let err = String::from_utf8_lossy(&said.stderr);
-        assert_eq!(said.status.code(), Some(2), "{args:?}: {err}");
+        let refusal = "standard input is not UTF-8 text at line ";
         assert!(
-            err.contains("standard input is UTF-16 text"),
+            !said.status.success() && err.contains(refusal),
             "{args:?}: {err}"
         );
-        let converter = if cfg!(unix) { "iconv" } else { "Set-Content" };
-        assert!(err.contains(converter), "{args:?}: {err}");
     }
-    let read = run(&mut home.kukuri(&["--json", "read", "lobby"]), "");
-    let read: Value = serde_json::from_str(&read.out).expect("JSON");
-    assert_eq!(read["posts"], json!([]));
+    assert_eq!(json(&["kv", "get", "lobby", "a"])["value"], "猫");
+    let read = json(&["read", "lobby"]);
+    let posts = read["posts"].as_array().expect("a list").iter();
+    let texts = Vec::from_iter(posts.filter_map(|post| post["event"]["content"].as_str()));
+    assert_eq!(texts, ["三", "二", "一"]);
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_dash_is_standard_input_for_a_text_and_for_a_file() {
+    let home = Home::new();
+    let say =
+        |line: &str, input: &str| run(&mut home.kukuri(&Vec::from_iter(line.split(' '))), input);
+    say("topic create lab", "").check(0, &[]);
+    let families = "👨\u{200d}👩\u{200d}👧\u{200d}👦".repeat(10);
+    for (which, text) in [("description", "two\nlines"), ("title", families.as_str())] {
+        say(
+            &format!("topic {which} lab - --wait 0"),
+            &format!("{text}\r\n"),
+        )
+        .check(0, &[]);
+        assert_eq!(json_of(&home, &["topic", which, "lab"])["text"], text);
+    }
+    say("identity name -", "Aoi\n").check(0, &[]);
+    assert!(say("identity name", "").out.contains("Aoi"));
+
+    say("post lab --attach - --wait 0", "\u{FEFF}a\r\n\0").check(0, &[]);
+    let saved = given(
+        &mut home.kukuri(&["file", "get", "lab", "last", "-o", "-"]),
+        b"",
+    );
+    assert_eq!(saved.stdout, "\u{FEFF}a\r\n\0".as_bytes(), "{saved:?}");
+
+    let passphrase = "correct horse battery\n";
+    let key = say("identity export --passphrase-file -", passphrase);
+    key.check(0, &[]);
+    let file = home.beside("exported.passphrase");
+    write_private(&file, passphrase);
+    let other = Home::new();
+    let mut import = other.kukuri(&["identity", "import", "-", "--yes", "--passphrase-file"]);
+    run(import.arg(&file), &key.out).check(0, &[]);
+
+    for line in ["post lab - --attach -", "restore - --passphrase-file -"] {
+        say(line, passphrase).check(2, &["only one argument"]);
+    }
 }
 
 #[test]

@@ -4,7 +4,7 @@ use std::fs;
 
 use crate::{
     commands::Scene,
-    program::{Said, write_private},
+    program::{Said, run, write_private},
     trust::{invite, key_of},
 };
 
@@ -37,6 +37,29 @@ fn a_shared_secret_joins_with_nobody_online_and_is_kept_nowhere() {
             let bytes = fs::read(item.expect("listed").path()).unwrap_or_default();
             assert!(!String::from_utf8_lossy(&bytes).contains(SECRET));
         }
+    }
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_shared_secret_gives_its_own_topic_or_none_in_every_encoding() {
+    let scene = Scene::with_node();
+    let file = scene.home.beside("lab.secret");
+    let path = file.to_str().expect("a plain path");
+    let join = |bytes: &[u8]| {
+        write_private(&file, "");
+        fs::write(&file, bytes).expect("written");
+        scene.run(&["topic", "join", "lab", "--secret-file", path])
+    };
+    let text = format!("\u{FEFF}{SECRET}\r\n");
+    let utf16 = Vec::from_iter(text.encode_utf16().flat_map(u16::to_le_bytes));
+    let euc_jp = b"\xA4\xA2".repeat(20);
+    for bytes in [&euc_jp[..], &utf16[2..]] {
+        join(bytes).check(2, &["lab.secret is not UTF-8 text"]);
+    }
+    let piped = ["topic", "join", "lab", "--secret-file", "-"];
+    for said in [join(&utf16), run(&mut scene.home.kukuri(&piped), SECRET)] {
+        assert!(said.out.contains("#lab (ba6535f7)"), "{said:?}");
     }
 }
 

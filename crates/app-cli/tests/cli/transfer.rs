@@ -108,7 +108,7 @@ fn slow_a_file_with_a_wrong_line_is_not_imported_at_all() {
             2,
             &[
                 "line 2: neither 'value' nor 'value_base64'",
-                "line 3: expected value, column 1",
+                "line 3: not JSON at column 1",
             ],
         );
         let listed = scene.json(&["kv", "list", "lobby"]);
@@ -226,13 +226,10 @@ fn slow_a_plain_object_is_imported_with_its_values_as_they_are_written() {
             (r#"{"a":"1","":"2"}"#, "field 2: a key has at least one"),
             (
                 "{\n\"a\": 1,\n}\n",
-                "not a JSON object: trailing comma at line 3",
+                "is not JSON: key must be a string at line 3",
             ),
-            (r#"{"key":"a","valeu":"1"}"#, "line 1: neither"),
-            (
-                "{\"a\":\"1\"}\n{\"b\":\"2\"}\n",
-                "line 2: missing field `key`",
-            ),
+            (r#"{"key":"a","valeu":"1"}"#, "a field 'key'"),
+            ("{\"a\":\"1\"}\n{\"b\":\"2\"}\n", "line 2: no text in 'key'"),
         ] {
             run(&mut scene.home.kukuri(&["kv", "import", "lobby"]), wrong).check(2, &[why]);
         }

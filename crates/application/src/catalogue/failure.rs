@@ -198,16 +198,10 @@ impl Failure {
 /// The failure for an input with this name that is not UTF-8 text.
 pub fn not_text_in(name: &Words, why: NotText) -> Failure {
     let Words { en, ja } = name;
-    let japanese = match why {
-        NotText::Encoding(found) => format!("{ja}の文字コードは {found} です。UTF-8 が必要です"),
-        NotText::Zero { byte } => format!(
-            "{ja}はテキストではありません（{} バイト目がゼロ）",
-            byte + 1
-        ),
-        NotText::NotUtf8 { byte } => format!("{ja}は UTF-8 ではありません（バイト位置 {byte}）"),
-    };
+    let line = why.line;
+    let japanese = format!("{ja}の {line} 行目が UTF-8 のテキストではありません");
     let message = Words::new(format!("{en} {why}"), japanese);
-    Failure::new(Code::Usage, message).remedy(FileRemedy::for_encoding(&why))
+    Failure::new(Code::Usage, message).remedy(FileRemedy::ConvertToUtf8)
 }
 
 impl From<StoreError> for Failure {

@@ -3,11 +3,14 @@
 //! The first line names the command and the topic, and each further line is a position in JSON. The cursor of another
 //! topic or command must never be accepted. A damaged one is an error too, and never counts as a fresh start.
 
-use kukuri_domain::{TopicId, TopicName};
+use kukuri_domain::{
+    TopicId, TopicName,
+    encoding::{lossy_text_of, with_plain_line_ends},
+};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use serde_json::json;
 
-use super::{Cursor, text::numbered_lines};
+use super::Cursor;
 use crate::views::NamedTopic;
 
 /// A position that a command saves in a cursor file, to continue from there.
@@ -64,9 +67,13 @@ pub enum CursorError {
 /// # Errors
 /// [`CursorError`].
 pub fn decode<P: Position>(bytes: &[u8], topic: &NamedTopic) -> Result<Vec<P>, CursorError> {
-    let mut lines = numbered_lines(bytes).peekable();
+    // A crash may have cut the last line within a character.
+    let text = lossy_text_of(bytes);
+    let text = with_plain_line_ends(&text);
+    let lines = text.lines().zip(1_u64..);
+    let mut lines = lines.filter(|(line, _)| !line.trim().is_empty()).peekable();
     let (header, first) = lines.next().ok_or(CursorError::Foreign)?;
-    let header: Header = serde_json::from_slice(header).map_err(|_| CursorError::Foreign)?;
+    let header: Header = serde_json::from_str(header).map_err(|_| CursorError::Foreign)?;
     // Either may match. A renamed topic keeps its id, and one that was recreated after a theft keeps its name.
     let is_same_topic = header.topic_id == topic.id || header.topic == topic.name;
     if !is_same_topic || header.kukuri_cursor != P::COMMAND {
@@ -74,10 +81,10 @@ pub fn decode<P: Position>(bytes: &[u8], topic: &NamedTopic) -> Result<Vec<P>, C
     }
     let mut positions = Vec::new();
     while let Some((line, number)) = lines.next() {
-        match serde_json::from_slice(line) {
+        match serde_json::from_str(line) {
             Ok(position) => positions.push(position),
             // A power cut can leave zeros in place of the last bytes.
-            Err(error) if lines.peek().is_none() && (error.is_eof() || line.contains(&0)) => {}
+            Err(error) if lines.peek().is_none() && (error.is_eof() || line.contains('\0')) => {}
             Err(_) => return Err(CursorError::Damaged(number)),
         }
     }

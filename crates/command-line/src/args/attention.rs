@@ -5,6 +5,7 @@ use kukuri_terminal::language::pick;
 
 use super::{
     after_help::{AfterHelp, Examples, Text},
+    any_case::any_case,
     shared,
 };
 
@@ -26,7 +27,8 @@ pub struct TopicMuteArgs {
         long = "for",
         value_name = "TIME",
         requires = "topic",
-        hide_possible_values = true
+        hide_possible_values = true,
+        value_parser = any_case::<MuteTime>()
     )]
     pub time: Option<MuteTime>,
     #[arg(help = pick("Unmute the topic", "ミュートを解除する"))]

@@ -7,7 +7,7 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 use kukuri_application::{client::Trusted, engine::Condition};
-use kukuri_domain::{AuthorId, EventRef};
+use kukuri_domain::{AuthorId, EventRef, encoding::is_word};
 use kukuri_terminal::language::pick;
 
 use super::{
@@ -321,7 +321,7 @@ pub struct PutArgs {
 
 /// The condition that `--if-revision` sets.
 fn condition(text: &str) -> Result<Condition, String> {
-    if text == "none" {
+    if is_word(text, "none") {
         return Ok(Condition::Absent);
     }
     let named = text.parse::<EventRef>();
@@ -332,7 +332,7 @@ fn condition(text: &str) -> Result<Condition, String> {
 
 /// A writer whom `--trust` or `--except` names. Anybody can take any name, and forge the start of a key.
 fn trusted(text: &str) -> Result<Trusted, &'static str> {
-    if text == "admins" {
+    if is_word(text, "admins") {
         return Ok(Trusted::Admins);
     }
     AuthorId::parse(text).map(Trusted::Person).map_err(|_| {
@@ -346,12 +346,14 @@ fn trusted(text: &str) -> Result<Trusted, &'static str> {
 /// A time to live in milliseconds.
 pub(super) fn ttl_ms(text: &str) -> Result<u64, String> {
     let form = || "expected a number of seconds, minutes, hours or days: 90s, 15m, 12h, 30d";
+    let text = text.trim();
     let unit = text.chars().last().ok_or_else(form)?;
     let unit_secs = match unit {
-        's' => 1,
+        's' | 'S' => 1,
+        // Whoever writes `6M` may well mean months.
         'm' => 60,
-        'h' => 60 * 60,
-        'd' => 24 * 60 * 60,
+        'h' | 'H' => 60 * 60,
+        'd' | 'D' => 24 * 60 * 60,
         _ => return Err(form().to_owned()),
     };
     let digits = &text[..text.len() - 1];
@@ -523,8 +525,10 @@ const WHY_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const IMPORT_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "In one JSON object, each field is a key. A value that is not a string is stored as its JSON text.",
-        "一つの JSON オブジェクトでは、項目の名前がキーになる。文字列でない値は、JSON の文字のまま保存する。",
+        "In one JSON object, each field is a key. If it has a field 'key' or 'value', pass it through\n\
+         'jq to_entries' first. A value that is not a string is stored as its JSON text.",
+        "一つの JSON オブジェクトでは、項目の名前がキーになる。key や value という項目があるときは、先に jq to_entries で\n\
+         変換する。文字列でない値は、JSON の文字のまま保存する。",
     ),
     Text(
         "A JSON line is an object with 'key', and 'value' or 'value_base64'. It may have 'expires_at'; kukuri\n\
@@ -579,6 +583,7 @@ mod tests {
             ("15m", 900_000),
             ("12h", 43_200_000),
             ("30d", 2_592_000_000),
+            (" 30D ", 2_592_000_000),
             ("36500d", 3_153_600_000_000),
         ] {
             assert_eq!(ttl_ms(text), Ok(ms), "{text}");
@@ -593,6 +598,7 @@ mod tests {
             "1.5h",
             "1 h",
             "1w",
+            "6M",
             "1日",
             "36501d",
             "99999999999999999999s",
@@ -606,6 +612,7 @@ mod tests {
     #[test]
     fn a_trusted_writer_is_the_admins_or_a_whole_key() {
         assert_eq!(trusted("admins"), Ok(Trusted::Admins));
+        assert_eq!(trusted(" Admins"), Ok(Trusted::Admins));
         let digits = "79be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798";
         let person: AuthorId = digits.parse().expect("a key");
         for text in [digits, &person.npub()] {
@@ -622,6 +629,6 @@ mod tests {
         let named = "3fa2bb01".parse().expect("a revision");
         assert_eq!(condition("3fa2bb01"), Ok(Condition::Revision(named)));
         assert!(condition("3fa2").is_err());
-        assert!(condition("None").is_err());
+        assert_eq!(condition("None "), Ok(Condition::Absent));
     }
 }

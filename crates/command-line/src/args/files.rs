@@ -153,8 +153,8 @@ pub struct FileGetArgs {
 #[derive(Debug, Args)]
 pub struct PhotoArgs {
     #[arg(help = pick(
-        "The picture: JPEG, PNG, GIF or WebP",
-        "画像。JPEG、PNG、GIF、WebP のいずれか",
+        "The picture: JPEG, PNG, GIF or WebP; - is standard input",
+        "画像。JPEG、PNG、GIF、WebP のいずれか。- は標準入力",
     ))]
     #[arg(required_unless_present = "remove")]
     pub file: Option<PathBuf>,
@@ -186,8 +186,8 @@ impl Args for AttachArgs {
             .value_name("FILE")
             .value_parser(value_parser!(PathBuf))
             .help(pick(
-                "Add a picture or another file, up to 10 times",
-                "画像やファイルを添付する。10 回まで指定できる",
+                "Add a picture or another file, up to 10 times; - is standard input",
+                "画像やファイルを添付する。10 回まで指定できる。- は標準入力",
             ));
         let alt = repeated("alt").value_name("TEXT").help(pick(
             "Describe the file of the --attach before it",

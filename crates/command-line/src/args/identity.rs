@@ -10,6 +10,7 @@ use kukuri_terminal::language::pick;
 
 use super::{
     after_help::{AfterHelp, Examples, Text},
+    any_case::any_case,
     files::{OWN_PHOTO_EXAMPLES, PhotoArgs},
 };
 
@@ -134,7 +135,7 @@ pub enum IdentityCommand {
             "The store: the system's keyring, or a file encrypted with a passphrase",
             "置き場所。システムのキーリングか、パスフレーズで暗号化したファイル",
         ))]
-        #[arg(long, value_name = "STORE")]
+        #[arg(long, value_name = "STORE", value_parser = any_case::<Store>())]
         to: Store,
     },
 }

@@ -14,8 +14,8 @@ pub struct SharedTextArgs {
     #[arg(help = shared::topic())]
     pub topic: String,
     #[arg(help = pick(
-        "The new text; without it, show the present one and who set it",
-        "新しい内容。省略すると、今の内容と設定した人を表示する",
+        "The new text, or - to read standard input; without it, show the present one and who set it",
+        "新しい内容。- なら標準入力から読む。省略すると、今の内容と設定した人を表示する",
     ))]
     pub text: Option<String>,
     #[arg(help = pick("Remove it for all members", "メンバー全員の画面から削除する"))]

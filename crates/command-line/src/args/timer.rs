@@ -6,6 +6,7 @@ use kukuri_terminal::language::pick;
 
 use super::{
     after_help::{AfterHelp, Examples, Text},
+    any_case::any_case,
     shared,
 };
 
@@ -18,7 +19,7 @@ pub struct TimerArgs {
         "How long new messages last: 1d (a day), 1w (a week), 4w or off; without it, show the timer",
         "新しいメッセージが消えるまでの時間: 1d（1 日）、1w（1 週間）、4w、off。省略すると今の設定を表示する",
     ))]
-    #[arg(hide_possible_values = true)]
+    #[arg(hide_possible_values = true, value_parser = any_case::<Lifetime>())]
     pub time: Option<Lifetime>,
     #[arg(help = pick(
         "Hide the notices that the timer has changed, or that messages disappeared unconfirmed",

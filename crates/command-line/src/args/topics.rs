@@ -5,6 +5,7 @@
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
+use kukuri_domain::encoding::is_word;
 use kukuri_terminal::language::pick;
 
 use super::{
@@ -73,8 +74,8 @@ pub enum TopicCommand {
         #[arg(long)]
         yes: bool,
         #[arg(help = pick(
-            "Join the private topic that has this name and the shared secret in this file",
-            "この名前と、このファイルの共有シークレットで決まる非公開トピックに参加する",
+            "Join the private topic that has this name and the shared secret in this file; - is standard input",
+            "この名前と、このファイルの共有シークレットで決まる非公開トピックに参加する。- は標準入力",
         ))]
         #[arg(long, value_name = "FILE", conflicts_with = "public")]
         secret_file: Option<PathBuf>,
@@ -579,7 +580,7 @@ pub struct End(pub Option<u64>);
 
 fn end_ms(text: &str) -> Result<End, String> {
     match text {
-        "never" => Ok(End(None)),
+        text if is_word(text, "never") => Ok(End(None)),
         text => ttl_ms(text)
             .map(|ms| End(Some(ms)))
             .map_err(|error| format!("{error}, or never")),

@@ -13,7 +13,7 @@ use kukuri_application::{
     catalogue::problems::BackupProblem,
     views::{BackupView, EarlierDeviceView, Loss},
 };
-use kukuri_domain::words;
+use kukuri_domain::{encoding::is_word, words};
 use kukuri_node::{Code, Failure, home::in_home_folder, platform::SystemClock};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes, take_standard_input},
@@ -62,7 +62,12 @@ pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Fail
     }
     let file = match (&options.auto, &options.file) {
         // Released versions had the folder `off` in place of the flag.
-        (Some(folder), _) if options.undo || folder.as_deref() == Some(Path::new("off")) => {
+        (Some(folder), _)
+            if options.undo
+                || folder
+                    .as_deref()
+                    .is_some_and(|it| is_word(&it.to_string_lossy(), "off")) =>
+        {
             return automatic::switch_off(&place, console).await;
         }
         (Some(None), _) => {
@@ -246,7 +251,7 @@ pub async fn restore(args: &ProfileArgs, options: &RestoreArgs) -> Result<(), Fa
         console.remark(&render::still_reading(&devices));
     }
     // Without a private topic there is no device to remove, and so no checklist that says it.
-    let means_all = |word: &String| word.eq_ignore_ascii_case("all");
+    let means_all = |word: &String| is_word(word, "all");
     if devices.is_empty() && options.lost.iter().any(means_all) && !options.wiped {
         console.remark(&render::after_theft());
     }
@@ -326,7 +331,7 @@ fn chosen(
 ) -> Result<Vec<EarlierDeviceView>, Failure> {
     let mut chosen = BTreeSet::new();
     for word in words {
-        let digits = word.to_lowercase();
+        let digits = word.trim().to_lowercase();
         let is_meant = |device: &EarlierDeviceView| {
             let keys = [device.peer_id.to_string(), device.device.to_string()];
             let name = device.name.as_deref().map(str::to_lowercase);

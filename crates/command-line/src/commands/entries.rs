@@ -43,7 +43,7 @@ use super::{
 };
 use crate::args::{DeletionArgs, DeliveryArgs, GetArgs, KvCommand, ProfileArgs, PutArgs};
 
-pub use value::{Write, no_value, write_of};
+pub use value::{LargeValue, Write, no_value, spool_input, write_of};
 
 /// Runs the command.
 pub async fn run(args: &ProfileArgs, command: KvCommand) -> Result<(), Failure> {

@@ -14,7 +14,7 @@ use kukuri_application::{
     catalogue::size::size_text,
     views::{FileState, FileView, ForgottenView, NamedTopic},
 };
-use kukuri_domain::{AuthorId, TopicRef, words};
+use kukuri_domain::{AuthorId, TopicRef, encoding::is_word, words};
 use kukuri_node::{Client, Code, Failure};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
@@ -473,7 +473,7 @@ fn answer_forgotten(
 
 /// All forgotten files for `all`, or else the one whose id begins so.
 fn listed_as(mut files: Vec<ForgottenView>, named: &str) -> Result<Vec<ForgottenView>, Failure> {
-    if named == "all" {
+    if is_word(named, "all") {
         return Ok(files);
     }
     let digits = text::one_line(named).to_ascii_lowercase();

@@ -668,7 +668,8 @@ fn person_among(
         by_digits
             || name == Some(who.to_lowercase())
             || AuthorId::parse(who).is_ok_and(|key| key == author.pubkey)
-            || (author.pubkey == client.author() && (who == "you" || who == say!("you", "自分")))
+            || (author.pubkey == client.author()
+                && (who.eq_ignore_ascii_case("you") || who == say!("you", "自分")))
     };
     let mut meant = people.filter(is_meant);
     match (meant.next(), meant.next()) {

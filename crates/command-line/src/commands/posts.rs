@@ -107,7 +107,7 @@ fn too_long(bytes: u64) -> Failure {
 }
 
 /// The whole standard input, without the line's end.
-fn text_of_input() -> Result<String, Failure> {
+pub fn text_of_input() -> Result<String, Failure> {
     if io::stdin().is_terminal() {
         console::aside(&say!(
             "type the text, then press {key}:",
@@ -123,7 +123,8 @@ fn text_of_input() -> Result<String, Failure> {
     };
     let mut bytes = Vec::new();
     let mut input = io::stdin().lock();
-    let most = EVENT_BYTES_MAX as u64;
+    // UTF-16 has up to two bytes for each one of UTF-8, and a byte-order mark.
+    let most = 2 * EVENT_BYTES_MAX as u64 + 2;
     let kept = (&mut input).take(most).read_to_end(&mut bytes);
     let kept = kept.map_err(failed)? as u64;
     // What is too long is counted, so that it is known how much there is to be split.
@@ -131,7 +132,10 @@ fn text_of_input() -> Result<String, Failure> {
     if more > 0 {
         return Err(too_long(kept + more));
     }
-    let text = text_of(&bytes).map_err(|why| input::not_text_in(&input::standard_input(), why))?;
-    let text = with_plain_line_ends(text);
+    let text = text_of(&bytes).map_err(input::not_text)?;
+    if text.len() > EVENT_BYTES_MAX {
+        return Err(too_long(text.len() as u64));
+    }
+    let text = with_plain_line_ends(&text);
     Ok(text.trim_end_matches('\n').to_owned())
 }

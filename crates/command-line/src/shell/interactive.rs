@@ -62,7 +62,7 @@ pub(super) async fn run(
         };
         let line = match typed {
             Typed::Line(line) => line,
-            Typed::Interrupt | Typed::NotText { .. } | Typed::Tab(_) => continue,
+            Typed::Interrupt | Typed::NotText(_) | Typed::Tab(_) => continue,
             Typed::End => return Ok(()),
         };
         let part = guard.begin_part();

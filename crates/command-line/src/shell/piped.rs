@@ -35,15 +35,7 @@ async fn all_lines(shell: &mut Shell<'_>) -> Result<(), Failure> {
         number += 1;
         let line = match typed {
             Typed::Line(line) => line,
-            Typed::NotText { line, why } if why.is_whole_input() => {
-                return Err(input::not_text(line, why));
-            }
-            Typed::NotText { line, why } => {
-                return Err(input::not_text(line, why).hint(
-                    "put bytes into a file, and add it with --file",
-                    "バイト列はファイルに入れ、--file で指定してください",
-                ));
-            }
+            Typed::NotText(why) => return Err(input::not_text(why)),
             // No key is pressed here.
             Typed::Tab(_) => continue,
             Typed::End | Typed::Interrupt => return Ok(()),

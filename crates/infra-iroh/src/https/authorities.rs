@@ -9,6 +9,7 @@ use std::{
     path::Path,
 };
 
+use kukuri_domain::encoding::lossy_text_of;
 use rustls::{
     RootCertStore,
     pki_types::{CertificateDer, pem::PemObject as _},
@@ -57,11 +58,11 @@ impl CertificateAuthorities {
         if file.read_to_end(&mut pem)? as u64 > FILE_BYTES_MAX {
             return Err(CaFileError::TooLarge);
         }
-        // Editors on Windows write a byte-order mark.
-        let pem = pem.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&pem);
+        // The comments between the certificates may be in any encoding.
+        let pem = lossy_text_of(&pem);
         let mut certificates = Vec::new();
         let mut store = RootCertStore::empty();
-        for (index, section) in CertificateDer::pem_slice_iter(pem).enumerate() {
+        for (index, section) in CertificateDer::pem_slice_iter(pem.as_bytes()).enumerate() {
             match section {
                 Ok(der) if store.add(der.clone()).is_ok() => certificates.push(der),
                 Ok(_) | Err(_) => return Err(CaFileError::Damaged(index + 1)),
@@ -114,6 +115,9 @@ mod tests {
         assert_eq!(read(CA), Ok(1));
         assert_eq!(read(format!("# ours\n{CA}\n# theirs\n{CA}")), Ok(2));
         assert_eq!(read(format!("\u{feff}{}", CA.replace('\n', "\r\n"))), Ok(1));
+        let marked = format!("\u{feff}{CA}");
+        let utf16 = Vec::from_iter(marked.encode_utf16().flat_map(u16::to_le_bytes));
+        assert_eq!(read(utf16), Ok(1));
     }
 
     #[test]

@@ -53,6 +53,33 @@ fn the_first_line_of_the_file_counts(#[case] content: &[u8], #[case] expected: &
     assert_eq!(passphrase.expose(), expected);
 }
 
+/// Each case has a file, and the bytes with which 0.5.0 sealed for it.
+#[rstest]
+#[case::utf16(b"\xff\xfes\0w\0\r\0\n\0", b"sw", true)]
+#[case::emoji_with_a_line_feed_in_it(b"\xff\xfes\0\x3d\xd8\x0a\xde", b"\xff\xfes\0\x3d\xd8", true)]
+#[case::utf16_and_a_byte(b"\xff\xfes\0w\0\n", b"sw", false)]
+#[case::utf16_without_mark(b"s\0w\0\r\0\n\0", b"s\0w\0", false)]
+#[case::utf32(b"\xff\xfe\0\0s\0\0\0\n\0\0\0", b"\0s\0", false)]
+#[case::latin1(b"caf\xe9", b"caf\xe9", false)]
+#[case::shift_jis(b"\x94\x4c\r\n", b"\x94\x4c", false)]
+#[case::random(b"\r\xff\r\x01\n\x02", b"\r\xff\r\x01", false)]
+fn every_file_opens_what_it_has_sealed_and_only_a_text_seals_anew(
+    #[case] content: &[u8],
+    #[case] sealed_with: &[u8],
+    #[case] is_text: bool,
+) {
+    let (_folder, path) = file_with(content);
+    let source = PassphraseSource::File(path);
+    let opened = source.unlock(|passphrase| {
+        let fits = passphrase.expose() == sealed_with;
+        fits.then_some(()).ok_or(VaultError::WrongPassphrase)
+    });
+    opened.expect("it opens");
+    let refusal = source.for_creating().err().map(cause);
+    assert_eq!(refusal.is_none(), is_text, "{refusal:?}");
+    assert!(refusal.is_none_or(|it| it.contains("is not UTF-8 text")));
+}
+
 #[rstest]
 #[case(b"")]
 #[case(b"\n")]

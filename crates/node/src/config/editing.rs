@@ -9,7 +9,7 @@ use std::{
     path::Path,
 };
 
-use kukuri_domain::encoding::with_plain_line_ends;
+use kukuri_domain::encoding::{MARK, is_word, with_plain_line_ends};
 use toml_edit::{Array, Document, DocumentMut, InlineTable, Item, Table, TableLike, Value, value};
 
 use super::{
@@ -20,8 +20,6 @@ use super::{
     sources::{self, Entries},
 };
 use crate::{Failure, replacement::Replacement};
-
-const BYTE_ORDER_MARK: &str = "\u{feff}";
 
 /// A checked change of the file that is not yet in effect. Other edits wait until it is dropped.
 #[derive(Debug)]
@@ -83,7 +81,8 @@ impl Edit {
 /// that does not fit the key stays text, and [`Edit::prepare`] refuses it.
 pub fn parse_item(key: &str, text: &str) -> Item {
     match (keys::kind_of(key), text.parse::<Value>()) {
-        (Some(Kind::Switch), Ok(Value::Boolean(on))) => value(on.into_value()),
+        (Some(Kind::Switch), _) if is_word(text, "true") => value(true),
+        (Some(Kind::Switch), _) if is_word(text, "false") => value(false),
         (Some(Kind::Number), Ok(Value::Integer(number))) => value(number.into_value()),
         (Some(Kind::List), Ok(Value::Array(items))) => value(items),
         (Some(Kind::List), _) => value(Array::from_iter(sources::split_list(text))),
@@ -138,13 +137,13 @@ fn check_values(changes: &[(&str, Item)]) -> Result<(), ConfigError> {
     load_text(TYPED, &alone, &ConfigSources::default()).map(drop)
 }
 
-/// The text with the byte-order mark and the line ends that the file had.
+/// The text with the line ends that the file had, and with its byte-order mark if that was the mark of UTF-8.
 fn in_form_of(path: &Path, stored: &str, mut text: String) -> String {
     if stored.contains("\r\n") {
         text = text.replace('\n', "\r\n");
     }
-    if fs::read_to_string(path).is_ok_and(|whole| whole.starts_with(BYTE_ORDER_MARK)) {
-        text.insert_str(0, BYTE_ORDER_MARK);
+    if fs::read_to_string(path).is_ok_and(|whole| whole.starts_with(MARK)) {
+        text.insert(0, MARK);
     }
     text
 }

@@ -9,7 +9,7 @@ use kukuri_application::{
     ports::KeyStore,
     protocol::membership::ROTATE_DAYS,
 };
-use kukuri_domain::{TopicName, mailbox::RelayUrl, peer::PeerSpec};
+use kukuri_domain::{TopicName, encoding::is_word, mailbox::RelayUrl, peer::PeerSpec};
 use serde::{Deserialize, Serialize};
 use url::Url;
 
@@ -780,7 +780,7 @@ impl Reader {
             return Ok(default);
         };
         let found = match &value.kind {
-            ValueKind::String(text) => words.iter().find(|(word, _)| word == text),
+            ValueKind::String(text) => words.iter().find(|(word, _)| is_word(text, word)),
             _ => None,
         };
         found.map(|(_, meaning)| *meaning).ok_or_else(|| {
@@ -809,8 +809,8 @@ impl Reader {
         };
         match &value.kind {
             ValueKind::Boolean(on) => Ok(*on),
-            ValueKind::String(text) if text == "true" => Ok(true),
-            ValueKind::String(text) if text == "false" => Ok(false),
+            ValueKind::String(text) if is_word(text, "true") => Ok(true),
+            ValueKind::String(text) if is_word(text, "false") => Ok(false),
             _ => Err(wrong(
                 key,
                 &value,

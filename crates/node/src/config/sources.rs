@@ -123,8 +123,7 @@ pub(super) fn read_text(path: &Path) -> Result<String, ConfigError> {
     let bytes =
         read_if_present(path).map_err(|error| ConfigError::File(format!("{name}: {error}")))?;
     let bytes = bytes.unwrap_or_default();
-    let text = text_of(&bytes).map_err(|why| ConfigError::Encoding { path: name, why })?;
-    Ok(text.to_owned())
+    text_of(&bytes).map_err(|why| ConfigError::Encoding { path: name, why })
 }
 
 /// The items of a list that is given as text.

@@ -274,11 +274,13 @@ fn a_file_counts_the_same_from_every_editor() {
         let settings = load_bytes(text.as_bytes()).expect("the same file");
         assert_eq!(settings.network.mode, NetworkMode::Lan, "{text:?}");
     }
-    let utf16 = "\u{FEFF}[log]\n".encode_utf16();
-    let utf16: Vec<u8> = utf16.flat_map(u16::to_le_bytes).collect();
+    let marked = format!("\u{FEFF}{text}");
+    let utf16 = Vec::from_iter(marked.encode_utf16().flat_map(u16::to_le_bytes));
+    let settings = load_bytes(&utf16).expect("the same file");
+    assert_eq!(settings.network.mode, NetworkMode::Lan);
     for (bytes, part) in [
-        (&utf16[..], "is UTF-16 text"),
-        (b"[log]\nfile = 'sch\xf6n'\n", "is not UTF-8 at byte 17"),
+        (&utf16[2..], "is not UTF-8 text at line 1"),
+        (b"[log]\nfile = 'sch\xf6n'\n", "is not UTF-8 text at line 2"),
     ] {
         let error = load_bytes(bytes).expect_err("it is refused");
         let shown = error.to_string();
@@ -289,6 +291,15 @@ fn a_file_counts_the_same_from_every_editor() {
         let hint = hint_of(error);
         assert!(hint.contains("UTF-8"), "{hint}");
     }
+}
+
+#[test]
+fn fixed_words_count_in_any_case_and_without_blanks() {
+    let variable = ("KUKURI_NETWORK__PORT_MAPPING", "False ");
+    let loose = load_from("[network]\nmode = ' LAN'", &[variable], &[]);
+    let exact = load_from("[network]\nmode = 'lan'\nport_mapping = false", &[], &[]);
+    assert_eq!(loose.expect("valid"), exact.expect("valid"));
+    assert_eq!(parse_item("files.carry", " TRUE").as_bool(), Some(true));
 }
 
 #[test]

@@ -11,6 +11,7 @@ use kukuri_application::{
 use kukuri_domain::{
     EventId,
     circle::{CircleRole, Word},
+    encoding::is_word,
 };
 use kukuri_node::Failure;
 use tokio::time::Instant;
@@ -124,7 +125,7 @@ impl Chat {
         let me = self.client.author();
         if topic.founder.as_ref().is_none_or(|it| it.pubkey != me) {
             let offered = self.client.candidates(&self.topic).await?;
-            if !is_yes(answer) && answer != "alone" {
+            if !is_yes(answer) && !is_word(answer, "alone") {
                 self.remark_plainly(&founding::question(&self.client, &topic, me).await?);
                 self.remark_plainly(&ways_to_found(&offered));
                 return Ok(());
@@ -173,7 +174,7 @@ impl Chat {
     /// `/newcomers`, or with `hidden` who was hidden.
     pub(super) async fn newcomers(&mut self, which: &str) -> Result<(), Failure> {
         let now = self.client.now();
-        if which == "hidden" {
+        if is_word(which, "hidden") {
             let hidden = self.client.hidden(&self.topic).await?;
             self.output.print(&lines::hidden(&hidden, now));
             return Ok(());

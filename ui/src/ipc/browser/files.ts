@@ -1,4 +1,5 @@
 // Files in a browser: its dialog, drops, uploads to the node, and downloads.
+import { textOfFile } from "../../domain/file-text";
 import type { ChosenPhoto, DraftFile, DroppedFile } from "../bindings";
 import { newId } from "../id";
 import type { Upload } from "../transport";
@@ -45,7 +46,7 @@ export async function choosePhoto(): Promise<ChosenPhoto | null> {
 }
 
 async function secretOf(file: File): Promise<DroppedFile> {
-  const text = file.size > SECRET_BYTES_MAX ? "" : await file.text();
+  const text = file.size > SECRET_BYTES_MAX ? "" : await textOfFile(file);
   const secret = text === "" ? null : await request("find_secret", { text });
   return { secret, ticket: secret === "ticket" ? text : null };
 }

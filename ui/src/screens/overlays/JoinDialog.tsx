@@ -8,6 +8,7 @@ import { focusAfterPress, isComposing } from "../../components/focus";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { onPastedSecret } from "../../components/onPastedSecret";
 import { SecretNotice } from "../../components/SecretNotice";
+import { textOfFile } from "../../domain/file-text";
 import { isTopicLink } from "../../domain/link";
 import { isolated, titleOf } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
@@ -216,7 +217,7 @@ async function textIn(file: File): Promise<string> {
   // A picture that cannot be decoded holds no invite either.
   if (ipc.isBrowser() && file.type.startsWith("image/"))
     return (await readCode(file).catch(() => null)) ?? "";
-  return file.size > FILE_BYTES_MAX ? "" : file.text();
+  return file.size > FILE_BYTES_MAX ? "" : textOfFile(file);
 }
 
 function verbOf(kind: Adding, isBusy: boolean, t: Text): string {

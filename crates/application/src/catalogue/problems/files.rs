@@ -2,8 +2,6 @@
 //!
 //! The files of posts are in `attachments`. The parent module explains the form of a row.
 
-use kukuri_domain::encoding::NotText;
-
 use super::NodeRemedy;
 
 problems! {
@@ -162,18 +160,6 @@ remedies! {
         CorrectConfig =>
             "correct the file, or move it away to use the defaults",
             "ファイルを直すか、別の場所に移して既定値を使ってください";
-        SaveAsUtf8 => "save it as UTF-8", "UTF-8 で保存し直してください";
         ConvertToUtf8 => "convert it to UTF-8", "UTF-8 に変換してください";
-    }
-}
-
-impl FileRemedy {
-    /// The remedy for input that is not UTF-8 text.
-    pub fn for_encoding(error: &NotText) -> Self {
-        if error.is_whole_input() {
-            Self::SaveAsUtf8
-        } else {
-            Self::ConvertToUtf8
-        }
     }
 }

@@ -4,6 +4,7 @@
 //! the topic already has are then skipped, and the rest is written in batches.
 
 mod foreign;
+mod format;
 mod lines;
 mod object;
 mod time;

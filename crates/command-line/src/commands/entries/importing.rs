@@ -4,13 +4,13 @@
 
 use std::{
     fs::File,
-    io::{self, BufRead, BufReader, IsTerminal as _, Read as _},
+    io::{self, BufRead, BufReader, IsTerminal as _},
     path::Path,
     time::{Duration, Instant},
 };
 
 use kukuri_application::catalogue::{Language, Words};
-use kukuri_domain::{EntryKey, FileId, TopicRef, words};
+use kukuri_domain::{EntryKey, FileId, TopicRef, encoding::lossy_text_of, words};
 use kukuri_node::{
     Code, Failure,
     client::{Import, Trusted},
@@ -115,10 +115,12 @@ pub(super) async fn import(
 fn read(mut from: impl BufRead, name: &Words) -> Result<Import, Failure> {
     let unread = |error| not_read(name, &error);
     let mut bytes = Vec::new();
-    // No text has a zero, so a film is not read to its end. Three more bytes tell UTF-16 from UTF-32.
-    from.read_until(0, &mut bytes).map_err(unread)?;
-    if bytes.ends_with(&[0]) {
-        from.take(3).read_to_end(&mut bytes).map_err(unread)?;
+    // No text has a zero, so the beginning of a film is enough to refuse it.
+    let start = from.fill_buf().map_err(unread)?;
+    if lossy_text_of(start).contains('\0') {
+        bytes.extend_from_slice(start);
+    } else {
+        from.read_to_end(&mut bytes).map_err(unread)?;
     }
     let language = if language::is_japanese() {
         Language::Japanese

@@ -205,6 +205,13 @@ pub fn spool_bytes(args: &ProfileArgs, name: &str, bytes: &[u8]) -> Result<Large
     spool.finish(bytes.len() as u64)
 }
 
+/// Copies standard input into a temporary file, for a command that gives the node a path.
+pub async fn spool_input(args: &ProfileArgs) -> Result<LargeValue, Failure> {
+    let name = input::standard_input();
+    let key = key_of("file")?;
+    unless_interrupted(&StopGuard::watch()?, spool(args, &key, io::stdin(), &name)).await
+}
+
 /// Copies a stream into a temporary file.
 async fn spool(
     args: &ProfileArgs,

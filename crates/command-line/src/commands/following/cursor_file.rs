@@ -11,17 +11,14 @@ use std::{
 };
 
 use kukuri_application::views::NamedTopic;
-use kukuri_domain::{
-    encoding::{NotText, text_of},
-    words,
-};
+use kukuri_domain::words;
 use kukuri_node::{
     Code, Failure,
     client::cursors::{self, CursorError, Position},
     home,
     replacement::Replacement,
 };
-use kukuri_terminal::{console::Console, input, language::say};
+use kukuri_terminal::{console::Console, language::say};
 
 /// Lines that may be appended beyond as many as were saved, before the file is written anew.
 const SPARE_LINES: usize = 1_000;
@@ -40,7 +37,8 @@ pub(super) struct CursorFile<P> {
 
 impl<P: Position> CursorFile<P> {
     pub(super) fn lock(path: &Path) -> Result<Self, Failure> {
-        if fs::metadata(path).is_ok_and(|found| !found.is_file()) {
+        // Standard input cannot keep a position.
+        if path == Path::new("-") || fs::metadata(path).is_ok_and(|found| !found.is_file()) {
             return Err(foreign(path));
         }
         let mut lock_path = path.as_os_str().to_owned();
@@ -100,9 +98,6 @@ impl<P: Position> CursorFile<P> {
                 path = self.path.display()
             ));
             return Ok(None);
-        }
-        if let Err(why @ NotText::Encoding(_)) = text_of(&bytes) {
-            return Err(input::not_text_in(&input::file_name(&self.path), why));
         }
         match cursors::decode(&bytes, topic) {
             Ok(positions) => Ok(Some(positions)),

@@ -227,13 +227,8 @@ fn read_input() -> Result<Zeroizing<String>, Failure> {
     if read.map_err(|error| unreadable(&error))? as u64 > INPUT_BYTES_MAX {
         return Err(no_key(KeyTextError::NoKey));
     }
-    match text_of(&bytes) {
-        Ok(text) => Ok(Zeroizing::new(text.to_owned())),
-        Err(why) if why.is_whole_input() => {
-            Err(input::not_text_in(&input::standard_input(), why).detail(nothing_changed()))
-        }
-        Err(_) => Err(no_key(KeyTextError::NoKey)),
-    }
+    let text = text_of(&bytes).map(Zeroizing::new);
+    text.map_err(|why| input::not_text(why).detail(nothing_changed()))
 }
 
 fn unreadable(error: &io::Error) -> Failure {

@@ -11,7 +11,7 @@ use kukuri_wiring::Need;
 
 use crate::{
     args::{NameArgs, ProfileArgs},
-    commands::{posts, with_client},
+    commands::with_client,
 };
 
 /// Stands for the present name, which is fine.
@@ -27,18 +27,14 @@ pub(super) async fn run(args: &ProfileArgs, options: &NameArgs) -> Result<(), Fa
         })
         .await;
     }
-    let about = match options.about.as_deref() {
-        Some("-") => Some(posts::text_given(args, Some("-"))?),
-        about => about.map(str::to_owned),
-    };
     // What is too long is refused before anything is opened.
     Profile::new(
         options.name.as_deref().unwrap_or(SOMEBODY),
-        about.as_deref(),
+        options.about.as_deref(),
     )?;
     with_client(args, Need::Note, async |access, console| {
         let client = access.client();
-        let told = set(client, options.name.as_ref(), about.as_ref()).await?;
+        let told = set(client, options.name.as_ref(), options.about.as_ref()).await?;
         // A node of our own ends with this command.
         let has_node = client.has_node() && access.own_node().is_none();
         console.answer(&told, |told| {

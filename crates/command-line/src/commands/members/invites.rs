@@ -2,7 +2,7 @@
 //!
 //! Must never print a ticket anywhere but where it was asked for.
 
-use kukuri_domain::{UnixMs, words};
+use kukuri_domain::{UnixMs, encoding::is_word, words};
 use kukuri_node::Failure;
 use kukuri_terminal::{
     console::aside, heard::Heard, language::say, qr, references::parse_id, render,
@@ -71,7 +71,7 @@ pub async fn list(args: &ProfileArgs, topic: &str, all: bool) -> Result<(), Fail
 /// `kukuri topic invites revoke`
 pub async fn revoke(args: &ProfileArgs, topic: &str, invite: &str) -> Result<(), Failure> {
     let invite = match invite {
-        "all" => None,
+        word if is_word(word, "all") => None,
         id => Some(parse_id(id)?),
     };
     with_topic(args, topic, async |access, console, topic| {

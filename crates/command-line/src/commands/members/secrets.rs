@@ -16,7 +16,7 @@ use kukuri_domain::{
 };
 use kukuri_node::{Code, Failure, home::in_home_folder};
 use kukuri_terminal::{
-    asking::{has_terminal, read_pasted},
+    asking::{has_terminal, read_hidden, read_pasted},
     console::{Console, aside},
     input,
     keyboard::END_OF_INPUT,
@@ -39,6 +39,11 @@ pub fn new_file(out: Option<&Path>) -> Result<Option<PathBuf>, Failure> {
 
 /// The text of a file with a topic's shared secret. Warns if other users can read the file.
 pub fn read_shared_secret(console: Console, path: &Path) -> Result<Zeroizing<String>, Failure> {
+    if path == Path::new("-") && has_terminal() {
+        let typed = read_hidden(&say!("shared secret: ", "共有シークレット: "));
+        return typed
+            .map_err(|error| unreadable(&words!("the terminal", "ターミナルの入力"), &error));
+    }
     let file = in_home_folder(path);
     refuse_as_name(&file)?;
     // The usual error names the file. A name that is long enough may be the secret itself, given by mistake.

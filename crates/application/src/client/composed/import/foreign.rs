@@ -7,7 +7,11 @@ use data_encoding::BASE64;
 use kukuri_domain::words;
 use serde_json::Value;
 
-use super::lines::{Form, with_key};
+use super::{
+    format::to_value,
+    lines::{Form, with_key},
+    object::Fields,
+};
 use crate::catalogue::Words;
 
 /// The fields of an item of `consul kv export`.
@@ -23,7 +27,6 @@ pub(super) fn read_item(item: &Value) -> Option<Result<Form, Words>> {
     let is_consuls = item["flags"].is_u64()
         && has("value")
         && fields.keys().all(|it| CONSUL_FIELDS.contains(&it.as_str()));
-    let read_consul = |key: &Value, value| Some(to_form(key.as_str()?.to_owned(), value));
     // Only kukuri's own format has `value_base64`.
     if has("value_base64") {
         None
@@ -41,8 +44,20 @@ pub(super) fn read_item(item: &Value) -> Option<Result<Form, Words>> {
             .into_iter()
             .any(has);
         let is_unclear = is_marked && decode(&item["value"]).is_some_and(|it| !it.is_empty());
-        is_unclear.then(|| Err(ambiguous()))
+        // Many programs write `Key` and `Value`, but only Consul's API has a text in base64 there.
+        let is_encoded_text =
+            decode(&item["Value"]).is_some_and(|it| !it.is_empty() && str::from_utf8(&it).is_ok());
+        (is_unclear || has("Key") && is_encoded_text).then(|| Err(ambiguous()))
     }
+}
+
+fn read_consul(key: &Value, value: &Value) -> Option<Result<Form, Words>> {
+    let key = key.as_str()?;
+    let is_folder = key.ends_with('/') && (value.is_null() || value == "");
+    Some(to_form(key.to_owned(), value).map(|mut form| {
+        form.is_folder = is_folder;
+        form
+    }))
 }
 
 /// An object that `etcdctl get` has printed.
@@ -53,13 +68,10 @@ pub(super) struct EtcdAnswer {
 }
 
 /// Reads an object that `etcdctl get` has printed. Returns `None` if it is a plain object of keys and values.
-pub(super) fn read_etcd_answer(fields: &[(String, String)]) -> Option<Result<EtcdAnswer, Words>> {
+pub(super) fn read_etcd_answer(fields: &Fields<'_>) -> Option<Result<EtcdAnswer, Words>> {
     let field = |name: &str| {
-        let found = fields.iter().find(|(key, _)| key == name);
-        // A field that does not parse as JSON cannot be etcd's, so it counts as missing.
-        found
-            .and_then(|(_, json)| serde_json::from_str(json).ok())
-            .unwrap_or(Value::Null)
+        let found = fields.0.iter().find(|(key, _)| key == name);
+        found.map_or(Value::Null, |(_, json)| to_value(json))
     };
     let has_header = field("header").get("cluster_id").is_some();
     let items = match field("kvs") {
@@ -71,6 +83,7 @@ pub(super) fn read_etcd_answer(fields: &[(String, String)]) -> Option<Result<Etc
         return None;
     }
     let has_others = fields
+        .0
         .iter()
         .any(|(key, _)| !ETCD_FIELDS.contains(&key.as_str()));
     if has_others || !(has_header || any_has("mod_revision")) {

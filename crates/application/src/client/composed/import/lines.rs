@@ -1,14 +1,14 @@
 //! Parses and checks the input of an import into the key-value store.
 //!
-//! The input may be JSON lines, a JSON array, or one plain object. Each key with its value is called a *line* here. If
-//! any line is wrong, none is returned, and the error lists the wrong ones.
+//! Each key with its value is called a *line* here, whichever form the input has. If any line is wrong, none is
+//! returned, and the error lists the wrong ones.
 
 use std::collections::{BTreeMap, HashMap};
 
 use data_encoding::BASE64;
 use kukuri_domain::{
     EntryKey, EntryValue, FileId, UnixMs,
-    encoding::{self, text_of},
+    encoding::text_of,
     file::{Digest, safe_name},
     limits::ENTRY_VALUE_BYTES_MAX,
     words,
@@ -16,11 +16,10 @@ use kukuri_domain::{
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::{Import, foreign, object, parse_time};
+use super::{Import, format, parse_time};
 use crate::{
     Code, Failure,
     catalogue::{Language, Words, failure::not_text_in},
-    client::text::numbered_lines,
     engine::EntryWrite,
     views::EntryView,
 };
@@ -86,21 +85,18 @@ impl Line {
 }
 
 /// The fields that are read from a line. An exported line has more, which are ignored.
-#[derive(Debug, Deserialize)]
+#[derive(Debug)]
 pub(super) struct Form {
     key: EntryKey,
-    #[serde(default)]
     value: Option<String>,
-    #[serde(default)]
     value_base64: Option<String>,
-    #[serde(default)]
-    expires_at: Option<String>,
+    pub(super) expires_at: Option<String>,
     /// Any JSON is accepted here, because a user's own lines may have an unrelated field of this name.
-    #[serde(default)]
-    file: Value,
+    pub(super) file: Value,
     /// Whether etcd would have deleted the key at the end of a lease.
-    #[serde(skip)]
     pub(super) has_lease: bool,
+    /// Whether it is the empty key by which Consul marks a folder. It is skipped.
+    pub(super) is_folder: bool,
 }
 
 impl Form {
@@ -116,6 +112,7 @@ impl Form {
             expires_at: None,
             file: Value::Null,
             has_lease: false,
+            is_folder: false,
         })
     }
 }
@@ -124,29 +121,14 @@ impl Form {
 pub(super) fn read(bytes: &[u8], name: &Words, language: Language) -> Result<Import, Failure> {
     let mut reading = Reading::default();
     let nothing_written = words!("nothing was written", "何も書き込んでいません");
-    let taken = reading.take_file(bytes, name);
+    let text = text_of(bytes).map_err(|why| not_text_in(name, why));
+    let taken = text.and_then(|text| format::read(&text, name, &mut reading));
     taken.map_err(|failure| failure.detail(nothing_written.get(language)))?;
     reading.done(name, language)
 }
 
-fn not_an_object(Words { en, ja }: &Words, error: &serde_json::Error) -> Failure {
-    let message = words!(
-        "{en} is not a JSON object: {error}",
-        "{ja}は JSON のオブジェクトではありません: {error}"
-    );
-    Failure::new(Code::Usage, message)
-}
-
-fn not_an_array(Words { en, ja }: &Words, error: &serde_json::Error) -> Failure {
-    let message = words!(
-        "{en} is not a JSON array: {error}",
-        "{ja}は JSON の配列ではありません: {error}"
-    );
-    Failure::new(Code::Usage, message)
-}
-
 /// Uses a library's English error message for both languages.
-fn untranslated(error: impl ToString) -> Words {
+pub(super) fn untranslated(error: impl ToString) -> Words {
     Words::new(error.to_string(), error.to_string())
 }
 
@@ -164,80 +146,22 @@ pub(super) fn with_key(Words { en, ja }: &Words, key: &str) -> Words {
 
 /// The state of parsing one input: the valid lines so far, and the errors of the wrong ones.
 #[derive(Debug, Default)]
-struct Reading {
+pub(super) struct Reading {
     lines: BTreeMap<EntryKey, Line>,
     /// Where each key was found, such as "line 3", for the error about a key that comes twice.
     locations: HashMap<EntryKey, Words>,
     wrong: Vec<Words>,
-    warnings: Vec<Words>,
+    pub(super) warnings: Vec<Words>,
     /// The keys that have a lease in etcd.
     leased: Vec<EntryKey>,
 }
 
 impl Reading {
-    /// Works out the input's format from its first character, and reads it.
-    fn take_file(&mut self, bytes: &[u8], name: &Words) -> Result<(), Failure> {
-        let first = numbered_lines(bytes).next();
-        let opening = first.and_then(|(line, _)| line.trim_ascii_start().first());
-        match (opening, text_of(bytes)) {
-            // The input is not valid UTF-8. Fail at once, unless it can be read line by line.
-            (_, Err(why)) if why.is_whole_input() || opening == Some(&b'[') => {
-                return Err(not_text_in(name, why));
-            }
-            (Some(b'['), Ok(text)) => {
-                let items =
-                    serde_json::from_str(text).map_err(|error| not_an_array(name, &error))?;
-                self.take_items(items, |item| {
-                    foreign::read_item(item)
-                        .unwrap_or_else(|| Form::deserialize(item).map_err(untranslated))
-                });
-            }
-            // This is an export of etcd, one plain object, or the first of several JSON lines.
-            (Some(b'{'), Ok(text)) => {
-                match object::read(text).map_err(|error| not_an_object(name, &error))? {
-                    Some(fields) => match foreign::read_etcd_answer(&fields) {
-                        Some(Ok(answer)) => {
-                            self.warnings = answer.warnings;
-                            self.take_items(answer.items, foreign::read_etcd_item);
-                        }
-                        Some(Err(why)) => self.take(untranslated("kvs"), Err(why)),
-                        None => self.take_fields(fields),
-                    },
-                    None => self.take_lines(bytes),
-                }
-            }
-            // Reading line by line also lets the error name the line that is not valid text.
-            _ => self.take_lines(bytes),
-        }
-        Ok(())
-    }
-
-    fn take_items(&mut self, items: Vec<Value>, read: fn(&Value) -> Result<Form, Words>) {
-        for (item, n) in items.into_iter().zip(1_u64..) {
-            self.take(words!("item {n}", "{n} 番目の要素"), read(&item));
-        }
-    }
-
-    fn take_fields(&mut self, fields: Vec<(String, String)>) {
-        for ((key, value), n) in fields.into_iter().zip(1_u64..) {
-            self.take(
-                words!("field {n}", "{n} 番目の項目"),
-                Form::new(key, Some(value), None),
-            );
-        }
-    }
-
-    fn take_lines(&mut self, bytes: &[u8]) {
-        for (line, n) in numbered_lines(bytes) {
-            match encoding::line_of(line).map_err(untranslated) {
-                Ok(text) if text.trim().is_empty() => {}
-                text => self.take(words!("line {n}", "{n} 行目"), text.and_then(parsed)),
-            }
-        }
-    }
-
     /// Records a line, or the reason why it is wrong.
-    fn take(&mut self, location: Words, form: Result<Form, Words>) {
+    pub(super) fn take(&mut self, location: Words, form: Result<Form, Words>) {
+        if form.as_ref().is_ok_and(|form| form.is_folder) {
+            return;
+        }
         let Words {
             en: at_en,
             ja: at_ja,
@@ -303,25 +227,10 @@ impl Reading {
             failure = failure.detail(words!("and {n} more", "ほか {n} 件").get(language));
         }
         Err(failure.hint(
-            "each line is an object with 'key', and 'value' or 'value_base64'; \
-             jq -c . FILE writes each object on a line",
-            "一行は key と、value か value_base64 を持つオブジェクトです。\
-             jq -c . FILE で一行に一つずつになります",
+            "each line is an object with 'key', and 'value' or 'value_base64'",
+            "一行は key と、value か value_base64 を持つオブジェクトです",
         ))
     }
-}
-
-/// Parses one JSON line, in the format of Consul, etcd or kukuri.
-fn parsed(line: &str) -> Result<Form, Words> {
-    if let Ok(item) = serde_json::from_str(line)
-        && let Some(form) = foreign::read_item(&item)
-    {
-        return form;
-    }
-    serde_json::from_str(line).map_err(|error| {
-        // Each line is parsed by itself, so the parser always says "line 1". The caller adds the true number.
-        untranslated(error.to_string().replace(" at line 1 column", ", column"))
-    })
 }
 
 /// Checks a line's fields, and decodes its value and its expiry.
@@ -435,8 +344,8 @@ mod tests {
     fn the_usual_spellings_of_a_time_mean_the_same() {
         let end = |time: &str| {
             let line = format!(r#"{{"key":"a","value":"1","expires_at":"{time}"}}"#);
-            let line = parsed(&line).and_then(line_of);
-            line.map(|line| line.expires_at)
+            let read = lines(&line).map_err(|failure| failure.code);
+            read.map(|lines| lines.values().find_map(|line| line.expires_at))
         };
         for time in [
             "2026-11-21T09:20:00+0000",
@@ -484,13 +393,77 @@ mod tests {
             assert_eq!(lines(&other).expect("the same"), expected, "{other:?}");
         }
         assert!(lines("[]").expect("an empty array").is_empty());
-        let utf16: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
-        let failure = read(&utf16[..], &words!("a file", "ファイル"), Language::English)
-            .expect_err("it is refused");
-        assert!(
-            failure.message.contains("a file is UTF-16 text"),
-            "{failure:?}"
-        );
+        let marked = format!("\u{FEFF}{text}");
+        let utf16 = Vec::from_iter(marked.encode_utf16().flat_map(u16::to_le_bytes));
+        let name = words!("a file", "ファイル");
+        let same = read(&utf16, &name, Language::English).expect("the same");
+        assert_eq!(same.lines, expected);
+        let failure = read(&utf16[2..], &name, Language::English).expect_err("it has no mark");
+        assert_eq!(failure.message, "a file is not UTF-8 text at line 1");
+    }
+
+    #[test]
+    fn each_form_gives_the_keys_that_were_meant() {
+        let port = [("port", "80")];
+        for (text, expected) in [
+            (r#"{"Key":"port","Value":"80"}"#, &port[..]),
+            (r#"{"key":"port","value":80}"#, &port),
+            (
+                r#"{"key":"port","value":"80","revision":"3f","author":{}}"#,
+                &port,
+            ),
+            (r#"[{"Key":"port","Value":80,"Name":"port"}]"#, &port),
+            (r#"{"Key":"port","Value":"8080"}"#, &[("port", "8080")]),
+            ("{\n \"key\": \"port\",\n \"value\": 80\n}\n", &port),
+            (
+                "{\n\"key\":\"a\",\"value\":1.10}\n\u{FEFF}{\"key\":7,\n\"value\":[true]}",
+                &[("7", "[true]"), ("a", "1.10")],
+            ),
+            (
+                "{\r\n\"db\": {\r\n\"on\": true\r\n}}",
+                &[("db", "{\n\"on\": true\n}")],
+            ),
+            (
+                r#"[{"key":"config/","flags":0,"value":""},{"key":"port","flags":0,"value":"ODA="}]"#,
+                &port,
+            ),
+            (r#"{"Key":"config/","Value":null,"ModifyIndex":8}"#, &[]),
+            (
+                r#"{"key":"config/","flags":0,"value":"ODA="}"#,
+                &[("config/", "80")],
+            ),
+        ] {
+            let read = lines(text).expect(text);
+            let found = read.iter().map(|(key, line)| {
+                let value = line.write.value.as_ref().expect("a value");
+                (
+                    key.as_str(),
+                    str::from_utf8(value.as_bytes()).expect("a text"),
+                )
+            });
+            assert_eq!(Vec::from_iter(found), expected, "{text}");
+        }
+    }
+
+    #[test]
+    fn a_file_that_fits_two_forms_or_none_gets_one_error() {
+        let only_json = "only JSON can be imported, and a file is not JSON";
+        for (text, part) in [
+            ("{\n\"host\": \"pi\",\n\"key\": \"abc\"\n}", "a field 'key'"),
+            (r#"{"host":"pi","key":"abc","value":"1"}"#, "a field 'key'"),
+            (r#"{"Name":"port","Value":"80"}"#, "a field 'Value'"),
+            ("PORT=80\nHOST=pi\n", only_json),
+            ("---\nport: 80\n", only_json),
+            ("\"key\",\"value\"\n\"port\",80\n", only_json),
+            ("[db]\nport = 80\n", only_json),
+            ("{\n\"a\": 1\n\"b\": 2\n}", "at line 3"),
+        ] {
+            let failure = lines(text).expect_err(text);
+            assert!(failure.message.contains(part), "{failure:?}");
+            assert_eq!(failure.details, ["nothing was written"]);
+        }
+        let failure = lines("{\"key\":\"a\",\n\"value\":1}\n\n{\n\"key\":\"b\"}");
+        assert!(failure.expect_err("no value").details[0].starts_with("line 4: neither"));
     }
 
     #[test]
@@ -501,7 +474,7 @@ mod tests {
             assert!(named.contains(part), "{part}: {named}");
         }
         let failure = lines("[{\"key\":\"a\",\"value\":\"1\"},]").expect_err("a comma too many");
-        assert!(failure.message.contains("not a JSON array"), "{failure:?}");
+        assert!(failure.message.contains("is not JSON: "), "{failure:?}");
     }
 
     #[test]
@@ -529,8 +502,8 @@ mod tests {
             "line 5: 'value_base64' is not base64",
             "line 6: 'a' is on line 1 too",
             "line 7: 'expires_at' is not a time",
-            "line 8: expected value, column 1",
-            "line 9: missing field `key`",
+            "line 8: not JSON at column 1",
+            "line 9: no text in 'key'",
         ] {
             assert!(named.contains(part), "{part}: {named}");
         }
@@ -558,17 +531,17 @@ mod tests {
     }
 
     const ETCD_ITEMS: &str = r#"[{"key":"ZGIvcG9ydA==","create_revision":2,"mod_revision":2,"version":1,"value":"NTQzMg=="},
-        {"key":"ZGIv","create_revision":"3","mod_revision":"3"}]"#;
+        {"key":"ZGI=","create_revision":"3","mod_revision":"3"}]"#;
 
     #[test]
     fn consul_and_etcd_are_known_by_their_form() {
-        let expected = lines(r#"{"db/port":5432,"db/":""}"#).expect("plain");
+        let expected = lines(r#"{"db/port":5432,"db":""}"#).expect("plain");
         let consul = r#"{"key":"db/port","flags":0,"value":"NTQzMg=="}
-            {"key":"db/","flags":42,"value":""}"#;
+            {"key":"db","flags":42,"value":""}"#;
         for text in [
             consul,
             &format!("[{}]", consul.replace('\n', ",")),
-            r#"[{"Key":"db/port","Value":"NTQzMg==","ModifyIndex":7},{"Key":"db/","Value":null,"ModifyIndex":8}]"#,
+            r#"[{"Key":"db/port","Value":"NTQzMg==","ModifyIndex":7},{"Key":"db","Value":null,"ModifyIndex":8}]"#,
             &format!(r#"{{"header":{{"cluster_id":1}},"kvs":{ETCD_ITEMS},"count":2}}"#),
             ETCD_ITEMS,
         ] {
@@ -615,6 +588,7 @@ mod tests {
     fn a_part_of_their_form_is_refused() {
         for text in [
             r#"{"key":"a","flags":0,"value":"no base64"}"#,
+            r#"{"Key":"db/port","Value":"NTQzMg=="}"#,
             r#"{"key":"a","flags":0,"value":"1234","note":"mine"}"#,
             r#"{"key":"YQ==","mod_revision":2,"value":"MQ=="}"#,
             r#"{"kvs":[{"key":"YQ==","value":"MQ=="}]}"#,

@@ -1,49 +1,60 @@
-//! Reads an import that is one plain JSON object, in which each field is a key with its value.
+//! The fields of a JSON object in an import, as they were written.
 //!
-//! A mistyped line of an export must never be taken for such an object. A value that is not a string is kept as the
-//! JSON text that it was, so a number never loses a digit.
+//! A value that is not a string is kept as the JSON text that it was, so a number never loses a digit.
 
 use std::fmt;
 
+use kukuri_domain::{encoding::is_word, words};
 use serde::{
     Deserialize, Deserializer,
     de::{MapAccess, Visitor},
 };
 use serde_json::value::RawValue;
 
-/// An object with one of these fields is a single exported entry, and not a plain object. The last field is Consul's.
-const ENTRY_FIELDS: [&str; 4] = ["key", "value", "value_base64", "ModifyIndex"];
-
-/// Returns the keys and values if the text is one plain object, and otherwise `None`.
-///
-/// # Errors
-/// If a plain object holds a string that is not valid Unicode, or an object of several lines is not valid JSON.
-pub(super) fn read(text: &str) -> serde_json::Result<Option<Vec<(String, String)>>> {
-    let mut json = serde_json::Deserializer::from_str(text);
-    let fields = match Fields::deserialize(&mut json) {
-        Ok(Fields(fields)) => fields,
-        // This is one object over several lines. Parsing it as JSON lines instead would report an error in every line.
-        Err(error) if text.trim_start().lines().next().map(str::trim) == Some("{") => {
-            return Err(error);
-        }
-        Err(_) => return Ok(None),
-    };
-    let is_entry = fields
-        .iter()
-        .any(|(name, _)| ENTRY_FIELDS.contains(&name.as_str()));
-    if is_entry || json.end().is_err() {
-        return Ok(None);
-    }
-    let with_text = |(name, value): (String, &RawValue)| match value.get() {
-        string if string.starts_with('"') => Ok((name, serde_json::from_str(string)?)),
-        other => Ok((name, other.to_owned())),
-    };
-    let pairs: serde_json::Result<_> = fields.into_iter().map(with_text).collect();
-    pairs.map(Some)
-}
+use super::lines::untranslated;
+use crate::catalogue::Words;
 
 /// The fields in their order. A map would hide a name that comes twice.
-struct Fields<'a>(Vec<(String, &'a RawValue)>);
+pub(super) struct Fields<'a>(pub(super) Vec<(String, &'a RawValue)>);
+
+impl<'a> Fields<'a> {
+    /// Returns `None` if the JSON is no object.
+    pub(super) fn of(json: &'a RawValue) -> Option<Self> {
+        serde_json::from_str(json.get()).ok()
+    }
+
+    /// Finds the first field that has one of these names in any letter case, and returns its name as it was written.
+    pub(super) fn find_name(&self, names: &[&str]) -> Option<&str> {
+        let mut written = self.0.iter().map(|(name, _)| name.as_str());
+        written.find(|it| names.iter().any(|name| is_word(it, name)))
+    }
+
+    /// The field of this name in any letter case, unless it is `null`.
+    ///
+    /// # Errors
+    /// If there are two.
+    pub(super) fn get(&self, name: &str) -> Result<Option<&'a RawValue>, Words> {
+        let mut found = self.0.iter().filter(|(it, _)| is_word(it, name));
+        match (found.next(), found.next()) {
+            (first, None) => Ok(first.map(|(_, json)| *json).filter(|it| it.get() != "null")),
+            _ => Err(words!(
+                "the field '{name}' comes twice",
+                "項目 '{name}' が二つあります"
+            )),
+        }
+    }
+}
+
+/// The content of a string, or the JSON text of any other value.
+///
+/// # Errors
+/// If a string is not valid Unicode.
+pub(super) fn to_text(json: &RawValue) -> Result<String, Words> {
+    match json.get() {
+        string if string.starts_with('"') => serde_json::from_str(string).map_err(untranslated),
+        other => Ok(other.to_owned()),
+    }
+}
 
 impl<'de> Deserialize<'de> for Fields<'de> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
