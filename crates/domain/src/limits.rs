@@ -19,8 +19,12 @@ pub const PROFILE_NAME_CHARS_MAX: usize = 64;
 /// Greatest length of what an author tells about themselves, in characters.
 pub const PROFILE_ABOUT_CHARS_MAX: usize = 500;
 
-/// Greatest length of the title that an admin gives a private topic, in characters.
+/// Greatest length of the title that an admin gives a private topic, in characters as people count them (grapheme
+/// clusters).
 pub const TOPIC_TITLE_CHARS_MAX: usize = 64;
+
+/// Greatest length of that title in bytes, because a letter can carry any number of marks. The longest emoji has 35.
+pub const TOPIC_TITLE_BYTES_MAX: usize = 40 * TOPIC_TITLE_CHARS_MAX;
 
 /// Greatest length of the description on a founder's page or of a private topic, in characters.
 pub const PAGE_DESCRIPTION_CHARS_MAX: usize = 2_000;

@@ -3,10 +3,12 @@
 //! Each is an entry of the topic's key-value store. Every member can write any entry, so readers apply the same rules
 //! as writers, and also check who wrote it. Must never depend on a clock.
 
+use unicode_segmentation::UnicodeSegmentation as _;
+
 use crate::{
     entry::{Entry, EntryValue},
     id::AuthorId,
-    limits::{PAGE_DESCRIPTION_CHARS_MAX, TOPIC_TITLE_CHARS_MAX},
+    limits::{PAGE_DESCRIPTION_CHARS_MAX, TOPIC_TITLE_BYTES_MAX, TOPIC_TITLE_CHARS_MAX},
     text_form::is_deceptive,
 };
 
@@ -50,7 +52,8 @@ impl SharedText {
         }
         let visible = text.replace(is_deceptive, "");
         let title = Vec::from_iter(visible.split_whitespace()).join(" ");
-        let fits = title.chars().nth(TOPIC_TITLE_CHARS_MAX).is_none();
+        let fits = title.len() <= TOPIC_TITLE_BYTES_MAX
+            && title.graphemes(true).nth(TOPIC_TITLE_CHARS_MAX).is_none();
         fits.then_some(title)
     }
 
@@ -75,7 +78,8 @@ mod tests {
 
     #[test]
     fn a_title_is_one_short_line_that_turns_no_other_text() {
-        let longest = "鷺".repeat(TOPIC_TITLE_CHARS_MAX);
+        let longest = "👨\u{200d}👩\u{200d}👧\u{200d}👦".repeat(TOPIC_TITLE_CHARS_MAX);
+        let tower = format!("a{}", "\u{301}".repeat(TOPIC_TITLE_BYTES_MAX));
         let too_long = format!("{longest}a");
         for (typed, expected) in [
             ("  Sato   Family\n", Some("Sato Family")),
@@ -88,6 +92,7 @@ mod tests {
             ("\u{1b}[2J", None),
             (longest.as_str(), Some(longest.as_str())),
             (too_long.as_str(), None),
+            (tower.as_str(), None),
         ] {
             let title = SharedText::Title.clean(typed);
             assert_eq!(title.as_deref(), expected, "{typed:?}");

@@ -212,7 +212,8 @@ fn topic_literal(topic: &TopicName) -> Option<String> {
 
 /// A value in double quotes, on one line. It is for reading and for `kukuri shell`, not for other shells.
 pub fn in_quotes(text: &str) -> String {
-    format!("\"{}\"", text.chars().map(escape).collect::<String>())
+    let escaped = text::escaped(text, |c, safe| safe.push_str(&escape(c)));
+    format!("\"{escaped}\"")
 }
 
 fn escape(c: char) -> String {

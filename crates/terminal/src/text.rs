@@ -22,13 +22,37 @@ pub fn with_sign(name: impl std::fmt::Display) -> String {
     }
 }
 
+/// The flags of England, Scotland and Wales. They are the only emoji that are spelled with tags; any other tags would
+/// hide a text.
+const TAGGED_FLAGS: [&str; 3] = [
+    "🏴\u{e0067}\u{e0062}\u{e0065}\u{e006e}\u{e0067}\u{e007f}",
+    "🏴\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f}",
+    "🏴\u{e0067}\u{e0062}\u{e0077}\u{e006c}\u{e0073}\u{e007f}",
+];
+
 /// One line of safe text: line breaks are shown as `↵`.
 pub fn one_line(text: &str) -> String {
+    escaped(text, push_safe)
+}
+
+/// The text with each character as `push` writes it. A flag that is spelled with tags stays whole.
+pub(crate) fn escaped(text: &str, push: impl Fn(char, &mut String)) -> String {
     let mut safe = String::with_capacity(text.len());
-    for c in text.chars() {
-        push_safe(c, &mut safe);
+    let mut chars = text.chars();
+    loop {
+        let rest = chars.as_str();
+        let Some(c) = chars.next() else {
+            return safe;
+        };
+        if c == '🏴'
+            && let Some(flag) = TAGGED_FLAGS.iter().find(|flag| rest.starts_with(**flag))
+        {
+            safe.push_str(flag);
+            chars = rest[flag.len()..].chars();
+        } else {
+            push(c, &mut safe);
+        }
     }
-    safe
 }
 
 /// Safe text with its line breaks, without those at its end.
@@ -129,6 +153,19 @@ mod tests {
     fn direction_marks_and_hidden_text_are_shown() {
         assert_eq!(one_line("a\u{202e}b\u{2066}c"), "a\\u{202e}b\\u{2066}c");
         assert_eq!(one_line("x\u{feff}\u{e0041}"), "x\\u{feff}\\u{e0041}");
+    }
+
+    #[test]
+    fn a_flag_is_a_flag_and_hides_nothing() {
+        let scotland = "🏴\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f}";
+        let text = format!("a{scotland}{scotland}b");
+        assert_eq!(one_line(&text), text);
+        assert_eq!(crate::quoting::in_quotes(&text), format!("\"{text}\""));
+        assert_eq!(width(&text), 6);
+        assert_eq!(
+            one_line(&format!("{scotland}\u{e0068}🏴\u{e0069}\u{e007f}")),
+            format!("{scotland}\\u{{e0068}}🏴\\u{{e0069}}\\u{{e007f}}")
+        );
     }
 
     #[test]

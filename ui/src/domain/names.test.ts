@@ -1,5 +1,11 @@
 import { expect, it } from "vitest";
-import { nameToCopy } from "./names";
+import { cleanName, nameToCopy } from "./names";
+
+it("counts the characters of a title as people do", () => {
+  const family = "👨\u200d👩\u200d👧\u200d👦";
+  expect(cleanName(family.repeat(64))).toBe(family.repeat(64));
+  expect(cleanName(family.repeat(65))).toBe(`${family.repeat(63)}…`);
+});
 
 it("copies a topic's name, and neither its title nor its nickname", () => {
   const by = { pubkey: "aa", npub: "npub1aa", name: "Aya" };

@@ -8,10 +8,14 @@ const UNSAFE =
 const MARKS = /(\p{M}{2})\p{M}+/gu;
 const NAME_CHARS_MAX = 64;
 
+let graphemes: Intl.Segmenter | undefined;
+
 /** A foreign name that can stand in a line; empty if nothing of it can be shown. */
 export function cleanName(name: string): string {
   const clean = name.replace(UNSAFE, "").replace(MARKS, "$1").replace(/\s+/gu, " ").trim();
-  const letters = [...clean];
+  if (clean.length <= NAME_CHARS_MAX) return clean;
+  graphemes ??= new Intl.Segmenter();
+  const letters = Array.from(graphemes.segment(clean), ({ segment }) => segment);
   if (letters.length <= NAME_CHARS_MAX) return clean;
   return `${letters.slice(0, NAME_CHARS_MAX - 1).join("")}…`;
 }
@@ -75,8 +79,6 @@ export function originalTitleOf(topic: Titled): string | null {
 export function nameToCopy(topic: Titled): string {
   return topic.shared_title === undefined ? (originalTitleOf(topic) ?? titleOf(topic)) : topic.name;
 }
-
-let graphemes: Intl.Segmenter | undefined;
 
 /** The first letter of a name, as a capital. */
 export function initialOf(name: string): string {
