@@ -3,7 +3,7 @@
 //! Owns the checks on an answer: the accepter must prove the topic's key, and may send nothing that
 //! was not asked for. Must never hold a connection by itself: `kept` does.
 
-use std::{collections::BTreeSet, sync::Arc};
+use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use iroh::{EndpointAddr, endpoint::Connection};
 use kukuri_domain::{
@@ -12,7 +12,7 @@ use kukuri_domain::{
     wire::{RefuseReason, SyncFrame, WireEvent},
 };
 use kukuri_ports::{NetworkError, Reason, SyncAnswer, SyncRequest};
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 
 use super::{EXCHANGE_TIMEOUT, PeerClocks, proofs::Proofs, write};
 use crate::{
@@ -22,6 +22,10 @@ use crate::{
     kept::KeptConnections,
     meters::SyncMeter,
 };
+
+/// After this time, a call for events by their ids ends with those that have come, and the caller asks for the rest.
+/// On a slow line the whole answer could miss `EXCHANGE_TIMEOUT` at every try.
+const PARTIAL_AFTER: Duration = Duration::from_secs(20);
 
 /// The asking side. Cheap to clone.
 #[derive(Debug, Clone)]
@@ -97,6 +101,7 @@ impl SyncClient {
         request: &SyncRequest,
         now: UnixMs,
     ) -> Result<Outcome, ExchangeError> {
+        let began = Instant::now();
         let mut stream = Exchange::open(&connection).await?;
         stream.count_in(self.meter.bytes.clone());
         let peer = peer_id(connection.remote_id());
@@ -132,7 +137,15 @@ impl SyncClient {
         loop {
             let frame = read(&mut stream).await?;
             match SyncFrame::decode(&frame)? {
-                SyncFrame::Event(event) => answer.take(event, frame.len())?,
+                SyncFrame::Event(event) => {
+                    answer.take(event, frame.len())?;
+                    if matches!(request, SyncRequest::Get(_)) && began.elapsed() >= PARTIAL_AFTER {
+                        return Ok(Outcome::Answered(SyncAnswer::Events {
+                            events: answer.events,
+                            more: true,
+                        }));
+                    }
+                }
                 SyncFrame::End { more } if answer.wanted != Wanted::Other => {
                     return Ok(Outcome::Answered(SyncAnswer::Events {
                         events: answer.events,
