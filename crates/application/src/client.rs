@@ -42,6 +42,7 @@ pub use self::{
         pending_deletions::PendingDeletions,
         post_feed::{Followed, PostFeed},
         receipts::{Receipts, Sent},
+        syncing,
         trust::{Trust, Trusted},
     },
     events::{NodeEvents, TopicEvents},
@@ -79,6 +80,7 @@ use crate::{
         context::{Local, Running, Stored},
         files::{FileServices, Library},
         operations::Operations,
+        topics::last_sync,
     },
 };
 
@@ -194,9 +196,11 @@ impl Client {
         services: Services,
         tasks: &mut JoinSet<()>,
     ) -> Self {
-        let running = Running::start(engine, ports, profile, services, tasks);
+        let running = Arc::new(Running::start(engine, ports, profile, services, tasks));
+        let recording = last_sync::keep_recording(Arc::downgrade(&running));
+        tasks.spawn(recording.instrument(error_span!("last_sync")));
         let browsers = running.stored.browsers.clone();
-        let client = Local::Running(Arc::new(running)).client();
+        let client = Local::Running(running).client();
         // The service for browsers sends push notifications, and so needs the client's alerts. A use case may not
         // depend on the client, so it gets a closure that subscribes to them.
         if let Some(browsers) = browsers {
@@ -299,6 +303,15 @@ impl Client {
             if let Way::Local(Local::Running(node)) = &self.way {
                 node.flush_parcels(None, crate::use_cases::mailbox::QUIT_PATIENCE)
                     .await;
+            }
+        })
+    }
+
+    /// Lets a node in this process record when its topics were last in sync. Call it before stopping.
+    pub fn record_syncs(&self) -> BoxFuture<'_, ()> {
+        Box::pin(async move {
+            if let Way::Local(Local::Running(node)) = &self.way {
+                node.record_syncs(Default::default()).await;
             }
         })
     }

@@ -118,6 +118,7 @@ pub use process::ProcessView;
 pub use timer::TimerView;
 pub use topics::{
     LeavePreview, LeftTopicView, LimitsView, LinkPreview, NamedTopic, SharedTextView, SyncView,
+    UndeliveredView,
 };
 
 /// An event that the subscribers of a topic get.

@@ -532,11 +532,12 @@ pub enum Command {
         #[arg(help = pick("Only in this topic", "このトピックだけ"))]
         topic: Option<String>,
         #[arg(help = pick(
-            "Seconds to look for members and to exchange, at most",
-            "メンバーを探して交換するのにかける最長の秒数",
+            "Give up after this many seconds. Without it, kukuri looks for a member for 30 seconds, and \
+             goes on as long as data arrives",
+            "この秒数で打ち切る。省略すると、メンバーを 30 秒探し、データが届いている間は続ける",
         ))]
-        #[arg(long, value_name = "SECS", default_value_t = SYNC_WAIT_SECS, value_parser = clap::value_parser!(u64).range(1..=600))]
-        wait: u64,
+        #[arg(long, value_name = "SECS", value_parser = clap::value_parser!(u64).range(1..=600))]
+        wait: Option<u64>,
         #[arg(help = pick(
             "First send your messages again that are dated in the future, with today's time",
             "先に、日付が未来になっている自分のメッセージを、今の時刻で送り直す",
@@ -925,10 +926,11 @@ const MUTE_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const SYNC_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "Use it where no node keeps running, for example from cron. The exit code is 0 if kukuri met a member\n\
-         in at least one of the topics, and 5 if it met none.",
-        "cron など、ノードを動かし続けない場所で使う。どれか一つのトピックでメンバーに会えたら終了コードは 0、\n\
-         誰にも会えなければ 5 になる。",
+        "Use it where no node keeps running, for example from cron, and before you wipe a disk. The exit code\n\
+         is 5 if no member answered, if an exchange did not come to its end, or if no other device has something\n\
+         that you wrote to other people in a private topic.",
+        "cron など、ノードを動かし続けない場所や、ディスクを消去する前に使う。どのメンバーも応答しないとき、同期が\n\
+         途中で終わったとき、非公開トピックでほかの人に書いたものがどのデバイスにも届いていないときは、終了コードが 5 になる。",
     ),
     Examples(&[
         "kukuri topic join lobby",
@@ -1072,7 +1074,9 @@ pub use community::{
 };
 pub use config::ConfigCommand;
 pub use devices::DeviceCommand;
-pub use entries::{DeletionArgs, GetArgs, HistoryArgs, KvCommand, PageArgs, PutArgs, WatchArgs};
+pub use entries::{
+    DeletionArgs, GetArgs, HistoryArgs, KvCommand, PageArgs, PutArgs, WatchArgs, WriteSyncArgs,
+};
 pub use erase::EraseArgs;
 pub use export::ExportTopicsArgs;
 pub use files::{

@@ -265,16 +265,7 @@ async fn dispatch(mut cli: Cli, demo: fn(Demo) -> Pending<'static>) -> Result<()
             wait,
             resend,
             mailbox,
-        } => {
-            commands::sync::run(
-                args,
-                topic.as_deref(),
-                Duration::from_secs(wait),
-                resend,
-                mailbox,
-            )
-            .await
-        }
+        } => commands::sync::run(args, topic.as_deref(), wait, resend, mailbox).await,
         Command::Peers { topic } => state::peers(args, topic.as_deref()).await,
         Command::Status => state::status(args).await,
         Command::Top { once } => top::run(args, once).await,

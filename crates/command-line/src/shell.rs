@@ -17,7 +17,10 @@ use kukuri_application::views::NamedTopic;
 use kukuri_domain::{TopicRef, words};
 use kukuri_node::{
     Client, Code, Failure,
-    client::{ReadQuery, mailbox},
+    client::{
+        ReadQuery, mailbox,
+        syncing::{Basis, Patience, Purpose, When},
+    },
 };
 use kukuri_terminal::{console::Console, language::say, render, subject::Subject};
 use kukuri_wiring::{Access, Need};
@@ -82,8 +85,10 @@ struct Shell<'a> {
     has_mailbox: bool,
     /// What was written last, to see it off.
     last: Option<(NamedTopic, Sent)>,
-    /// How long a conditional write waits for a member.
-    wait: Duration,
+    /// How long a write that depends on the stored values waits for a member.
+    patience: Patience,
+    /// Whether a write has already synced the topic in use, or has tried to.
+    has_synced: bool,
     /// Whether members are looked for before it is said who is there.
     looks_for_members: bool,
 }
@@ -113,7 +118,11 @@ impl<'a> Shell<'a> {
             has_mailbox: topic.as_ref().and_then(mailbox::in_use).is_some(),
             topic: topic.map(|topic| topic.named()),
             last: None,
-            wait,
+            patience: Patience {
+                within: wait,
+                extends: true,
+            },
+            has_synced: false,
             looks_for_members: false,
         })
     }
@@ -178,10 +187,15 @@ impl<'a> Shell<'a> {
             ShellCommand::List { page } => self.kv()?.list(page).await,
             ShellCommand::Delete { deletion } if deletion.prefix => {
                 let kv = self.kv()?;
-                if let Some(sent) = kv.delete_all(&deletion).await? {
+                let topic = (&kv.topic).into();
+                let when = self.when_to_sync();
+                sync::before_write(client, console, &topic, when, self.patience).await?;
+                self.has_synced = true;
+                let deleted = kv.delete_all(&deletion).await?;
+                if let Some(sent) = deleted.last {
                     self.last = Some((kv.topic.clone(), sent));
                 }
-                Ok(())
+                console.answer(&deleted.form, |_| deleted.words)
             }
             ShellCommand::Delete { deletion } => self.write(deletion_of(&deletion)?.into()).await,
             ShellCommand::Watch { watch } => self.kv()?.watch(watch).await,
@@ -194,14 +208,7 @@ impl<'a> Shell<'a> {
             }
             ShellCommand::Sync { wait } => {
                 let topic = Some(self.topic()?.into());
-                sync::show(
-                    client,
-                    console,
-                    topic,
-                    Duration::from_secs(wait),
-                    sync::Extent::WithFiles,
-                )
-                .await
+                sync::show(client, console, Purpose::Everything, topic, wait).await
             }
             ShellCommand::Topics => topics::show_all(client, console).await,
             ShellCommand::Use { topic } => self.use_topic(&topic).await,
@@ -240,9 +247,12 @@ impl<'a> Shell<'a> {
         let kv = self.kv()?;
         // The editor of the shell owns the keyboard.
         kv.check_location(&write, false).await?;
-        if is_conditional(&write.entry) {
-            sync::before_write(kv.client, kv.console, &(&kv.topic).into(), self.wait).await?;
-        }
+        let when = if is_conditional(&write.entry) {
+            When::UnlessAlone
+        } else {
+            self.when_to_sync()
+        };
+        self.has_synced |= kv.sync_before(&write, when, self.patience).await? != Basis::Unasked;
         let entry = kv.write(write).await?;
         let sent = Sent::Entry(entry.key.clone(), entry.revision);
         self.last = Some((kv.topic.clone(), sent));
@@ -250,6 +260,15 @@ impl<'a> Shell<'a> {
         sending::warn_of_only_here(self.access, self.console, &kv.topic, file).await;
         kv.answer_written(&entry).await?;
         kv.warn_of_alike(&entry).await
+    }
+
+    /// When a deletion syncs first. A node that was started for the shell does so once, and keeps up from then on.
+    fn when_to_sync(&self) -> When {
+        if self.access.own_node().is_some() && !self.has_synced {
+            When::UnlessAlone
+        } else {
+            When::IfBehind
+        }
     }
 
     async fn post(&mut self, text: &str) -> Result<(), Failure> {
@@ -263,6 +282,7 @@ impl<'a> Shell<'a> {
         let topic: TopicRef = topic.parse()?;
         let view = self.client().topic(&topic).await?;
         self.topic = Some(view.named());
+        self.has_synced = false;
         self.has_mailbox = mailbox::in_use(&view).is_some();
         for warning in render::limit_warnings(&view.name, view.limits) {
             self.console.remark(&warning);
@@ -302,13 +322,24 @@ impl<'a> Shell<'a> {
         })
     }
 
-    /// Waits until somebody holds what was written last, where the node ends with this.
+    /// Waits until somebody holds what was written, where the node ends with this.
     async fn see_off(&mut self, wait: Duration) -> Result<(), Failure> {
-        match self.last.take() {
-            Some((topic, sent)) => {
-                Sending::hand_over(self.access, self.console, &topic, sent, wait).await
-            }
-            None => Ok(()),
+        let Some((topic, sent)) = self.last.take() else {
+            return Ok(());
+        };
+        Sending::hand_over(self.access, self.console, &topic, sent, wait).await?;
+        if self.access.own_node().is_none() || wait.is_zero() {
+            return Ok(());
         }
+        // The receipt of the last write says nothing about the earlier ones.
+        let topic = (&topic).into();
+        let client = self.client();
+        let syncing = client.sync_after_write(&topic, Basis::Unasked, &[], self.patience);
+        let handover = sync::announced(self.console, self.patience, syncing).await?;
+        if handover.cut_off.is_some() {
+            self.console
+                .warn(&render::handed_over(&handover, client.author()));
+        }
+        Ok(())
     }
 }

@@ -31,6 +31,9 @@ pub const SHUTDOWN_MAX: Duration = Duration::from_secs(5);
 /// closed database opens faster.
 const CLOSE_MAX: Duration = Duration::from_millis(1_500);
 
+/// How long a stopping node may take to record when its topics were last in sync.
+const RECORD_MAX: Duration = Duration::from_millis(500);
+
 /// What a node is made of.
 pub struct Parts {
     /// The adapters.
@@ -162,7 +165,9 @@ impl Node {
     /// [`StopError`] for the first part that did not stop cleanly.
     pub async fn shutdown(mut self) -> Result<(), StopError> {
         let end = Instant::now() + SHUTDOWN_MAX;
-        self.client.flush_mailboxes().await;
+        // If the record is late, a read without a node names an earlier sync.
+        let recording = timeout_at(Instant::now() + RECORD_MAX, self.client.record_syncs());
+        let _ = tokio::join!(self.client.flush_mailboxes(), recording);
         self.watch.abort_all();
         let before_closing = end - CLOSE_MAX;
         let late = |part| move |_elapsed| StopError::TimedOut { part };

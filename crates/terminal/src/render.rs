@@ -96,7 +96,7 @@ pub use standing::{
     begin_of, earlier_posts, identity_intro, joined, name_with_kind, newest_posts, node_status,
     other_copy, status, storage, topic, topic_intro, topics, up_intro,
 };
-pub use sync::synced;
+pub use sync::{handed_over, sync_age, synced};
 pub use talks::{hold, invited};
 pub use talks::{talk_lost, talk_restarts};
 pub use words::state;

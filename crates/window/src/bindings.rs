@@ -180,6 +180,7 @@ impl Types {
         types.visit::<kukuri_application::views::MailboxView>();
         types.visit::<kukuri_application::views::MoveOfferView>();
         types.visit::<kukuri_application::views::SwitchedOnView>();
+        types.visit::<kukuri_application::views::UndeliveredView>();
         types.visit::<NewsBatch>();
         types.visit::<OfferState>();
         types.visit::<OperationResult>();

@@ -56,6 +56,7 @@ impl ProfileFiles for Place {
             has_old_vault: recorded.is_none() && keys::has_sealed_file(self),
             author: keys.map(|keys| keys.author),
             device: keys.map(|keys| keys.device),
+            endpoint: keys.map(|keys| keys.peer_id),
         })
     }
 
@@ -177,6 +178,11 @@ impl ProfileFiles for Place {
         if let Some(key) = key {
             database.unlock(key);
         }
+        Ok(database)
+    }
+
+    async fn read_store(&self) -> Result<Arc<dyn EventStore>, Failure> {
+        let database = start::open_database(self, true, Arc::new(SystemClock::start())).await?;
         Ok(database)
     }
 

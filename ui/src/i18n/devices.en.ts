@@ -221,6 +221,9 @@ export const devicesEn = {
       `Your last backup was made ${age === 0 ? "today" : `${days(age)} ago`}.`,
     ownerKeys: (topics: readonly string[]) =>
       `The owner ${topics.length === 1 ? "key" : "keys"} of ${all(topics)} will be deleted. An owner key that is in no backup or file is lost for good.`,
+    undelivered: (n: number, topics: readonly string[]) =>
+      `No other device is known to have ${String(n)} of your messages and other changes in ${all(topics)}. To deliver ${n === 1 ? "it" : "them"} first, keep kukuri running until a member is online.`,
+    uncounted: "kukuri cannot tell whether all your messages have been delivered.",
     unheard: (topics: readonly string[]) =>
       `No member of ${all(topics)} has received your latest change yet. It may be lost.`,
     sure: "I know that this cannot be undone.",

@@ -221,6 +221,9 @@ export const devicesJa: typeof devicesEn = {
       `最後のバックアップは${age === 0 ? "今日" : ` ${grouped(age)} 日前に`}作りました。`,
     ownerKeys: (topics) =>
       `${topics.join("、")} の所有者の鍵も削除します。バックアップにもファイルにもない鍵は、二度と戻りません。`,
+    undelivered: (n, topics) =>
+      `${topics.join("、")} での自分のメッセージや変更 ${String(n)} 件は、ほかのデバイスに届いたか確認できていません。先に届けるには、メンバーがオンラインになるまで kukuri を起動したままにしてください。`,
+    uncounted: "自分のメッセージがすべて届いたかどうかを確認できません。",
     unheard: (topics) =>
       `${topics.join("、")} での直近の変更は、まだどのメンバーにも伝わっていません。失われるおそれがあります。`,
     sure: "元に戻せないことを理解しました。",

@@ -131,6 +131,7 @@ export const eraseTopic = (topic: TopicId) => call("topic.erase", { topic: ref(t
 export const returnAsOwner = (topic: TopicId) => call("topic.return", { topic: ref(topic) });
 export const returnAlone = (topic: TopicId) => call("topic.return_alone", { topic: ref(topic) });
 export const heard = (topic: TopicId) => call("topic.heard", { topic: ref(topic) });
+export const undelivered = () => call("topic.undelivered", {});
 export const unheard = () => call("topic.unheard", {});
 export const createPrivateTopic = (name: string) =>
   call("topic.create", { name, local_name: null, spelling: name });

@@ -25,5 +25,5 @@ test("a full topic warns in the page and in the terminal @long", async ({ page, 
   const got = await node.run("kv", "get", "lobby", "k1");
   expect(got).toMatchObject({ code: 0, err: expect.stringContaining("the topic is full") });
   node.settings["storage.topic_bytes_max"] = String(100 << 20);
-  expect((await node.run("kv", "get", "lobby", "k1")).err).toBe("");
+  expect((await node.run("kv", "get", "lobby", "k1")).err).not.toContain("the topic is full");
 });

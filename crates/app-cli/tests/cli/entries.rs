@@ -275,7 +275,7 @@ fn slow_what_is_deleted_or_over_is_not_there() {
         );
         for args in [
             &["kv", "get", "lobby", "a"][..],
-            &["kv", "delete", "lobby", "a"],
+            &["kv", "delete", "lobby", "a", "--wait", "1"],
         ] {
             assert_eq!(scene.error(args, 8)["code"], "no_entry", "{args:?}");
         }

@@ -257,7 +257,7 @@ fn slow_a_fleet_applies_values_of_every_kind_and_reloads_once_for_an_import() {
     let alone = pi.run(&job.replace("sync lab", "sync lab --wait 1"));
     assert_eq!(
         (alone.code, pi.config("port")),
-        (Some(1), Some(b"8080".to_vec()))
+        (Some(5), Some(b"8080".to_vec()))
     );
     let _laptop_node = laptop.up();
     pi.ok(job);

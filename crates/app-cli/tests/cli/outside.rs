@@ -249,7 +249,7 @@ fn slow_a_pipe_gets_all_keys_and_a_limit_holds() {
     let words = scene.run(&["kv", "list", "lobby"]);
     words.check(0, &[]);
     assert_eq!(words.out.lines().count(), 1_204);
-    assert_eq!(words.err, "");
+    assert!(!words.err.contains("there are more"), "{}", words.err);
 }
 
 #[test]

@@ -1,9 +1,9 @@
-//! Scripts that keep no node running: `sync`, `kv get --fresh` and `--if-revision`.
+//! Scripts that keep no node running: `sync`, `kv get`, `--if-revision`, `kv import` and `kv delete`.
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::{
-    family::{Node, accept, create, named, ok, texts},
+    family::{Node, accept, create, named, near, ok, texts},
     program::{Home, Running, json_of, run, says, up},
 };
 
@@ -62,7 +62,7 @@ fn slow_without_a_member_sync_and_a_fresh_read_fail_and_a_write_goes_on() {
             "--wait",
             "1",
         ];
-        says(&home, &put).check(0, &["the revision that is stored here"]);
+        says(&home, &put).check(0, &["what is stored here"]);
 
         let said = says(&home, &["sync", "--wait", "1", "--json"]);
         said.check(NETWORK, &["no member answered"]);
@@ -132,4 +132,105 @@ fn slow_a_clock_that_is_days_off_is_named_until_it_is_set() {
     machine.clock_shift = None;
     assert_eq!(dispute(&machine), Value::Null);
     ok(&machine, &["sync", "shed"]);
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_an_import_and_a_deletion_compare_with_what_a_member_has() {
+    let (server, _server, laptop) = server_and_machine();
+    let import = || {
+        run(
+            &mut laptop.kukuri(&["kv", "import", "shed"]),
+            r#"{"port":"80"}"#,
+        )
+    };
+    let get = |key| says(&server, &["kv", "get", "shed", key]);
+    import().check(0, &[]);
+    ok(&server, &["kv", "put", "shed", "port", "9001"]);
+    let said = import();
+    said.check(0, &[]);
+    assert!(
+        said.out
+            .starts_with("1 written, 0 unchanged\nstored here · server (")
+            && said.out.ends_with(") has it"),
+        "{said:#?}"
+    );
+    assert_eq!(get("port").out, "80");
+
+    ok(&server, &["kv", "put", "shed", "new", "1"]);
+    ok(
+        &laptop,
+        &["kv", "delete", "shed", "new", "--require-receipt"],
+    );
+    get("new").check(8, &[]);
+    ok(&server, &["kv", "put", "shed", "tmp/a", "1"]);
+    let deleted = json_of(&laptop, &["kv", "delete", "shed", "--prefix", "tmp/"]);
+    assert_eq!(
+        (&deleted["deleted"], &deleted["confirmed"]),
+        (&json!(1), &json!(true))
+    );
+    get("tmp/a").check(8, &[]);
+    ok(&server, &["kv", "put", "shed", "typed", "1"]);
+    run(&mut laptop.kukuri(&["shell", "shed"]), "delete typed\n").check(0, &[]);
+    get("typed").check(8, &[]);
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_an_import_that_reached_nobody_says_so_and_its_repetition_delivers_it() {
+    let (server, node, laptop) = server_and_machine();
+    node.stop_cleanly();
+    let import = |options: &[&str]| {
+        let args = [&["kv", "import", "shed"], options].concat();
+        run(&mut laptop.kukuri(&args), r#"{"port":"80"}"#)
+    };
+    let said = import(&["--wait", "1"]);
+    said.check(0, &["no member answered"]);
+    assert!(said.out.ends_with("no member has confirmed all of it yet"));
+    import(&["--wait", "1", "--require-receipt"]).check(NETWORK, &["no member answered"]);
+    let delete = [
+        "kv",
+        "delete",
+        "shed",
+        "a",
+        "--wait",
+        "1",
+        "--require-receipt",
+    ];
+    says(&laptop, &delete).check(NETWORK, &["the members may have other values"]);
+    let warning = "exist only on this device, as far as it knows: #shed (1)";
+    says(&laptop, &["erase"]).check(2, &[warning]);
+
+    let _node = up(&server);
+    let peers = format!("network.peers={}", near(&server));
+    let said = import(&["--require-receipt", "--json", "--set", &peers]);
+    said.check(0, &[]);
+    let form: Value = serde_json::from_str(&said.out).expect("one document");
+    assert_eq!(
+        (&form["unchanged"], &form["held_by"][0]["name"]),
+        (&json!(1), &json!("server"))
+    );
+    assert_eq!(ok(&server, &["kv", "get", "shed", "port"]).out, "80");
+    assert_eq!(
+        json_of(&laptop, &["erase", "--yes"])["undelivered"],
+        json!([])
+    );
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_read_without_a_node_says_how_old_the_last_sync_is() {
+    let (server, _server, machine) = server_and_machine();
+    ok(&server, &["kv", "put", "shed", "motd", "one"]);
+    let get = ["kv", "get", "shed", "motd"];
+    assert_eq!(ok(&server, &get).err, "");
+    ok(&machine, &["sync"]);
+    let said = ok(&machine, &get);
+    said.check(0, &["the last sync of #shed was ", " s ago"]);
+    assert_eq!(said.out, "one");
+    says(&machine, &["kv", "get", "shed", "other"]).check(8, &["the last sync of #shed"]);
+    assert_eq!(ok(&machine, &["kv", "export", "shed"]).err, "");
+
+    ok(&machine, &["topic", "join", "lobby"]);
+    ok(&machine, &["kv", "export", "lobby"]).check(0, &["no sync of #lobby is on record"]);
 }

@@ -257,7 +257,8 @@ fn slow_a_prefix_deletes_its_keys_and_no_others() {
             2,
         );
         let delete = [&delete[..], &["tmp/"]].concat();
-        let expected = json!({ "topic": "lobby", "prefix": "tmp/", "deleted": 300 });
+        let expected = json!({ "topic": "lobby", "prefix": "tmp/", "deleted": 300,
+            "synced": false, "confirmed": false, "held_by": [] });
         assert_eq!(scene.json(&delete), expected);
         assert_eq!(scene.run(&delete).out, "0 deleted");
         assert_eq!(scene.run(&["kv", "export", "lobby"]).out.lines().count(), 1);

@@ -15,6 +15,7 @@ pub(super) mod pending_deletions;
 pub(super) mod post_feed;
 pub(super) mod receipts;
 mod shared_secret;
+pub mod syncing;
 pub(super) mod trust;
 
 use std::ops::ControlFlow;

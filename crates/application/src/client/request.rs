@@ -69,7 +69,7 @@ use crate::{
         PresenceView, ProfileView, PushObservation, ReceiptsView, RemadeView, RemovalView,
         RequestView, SentRequestView, SentView, SmallCopyView, StatusView, SwitchedOnView,
         SyncView, TicketPreview, TicketView, TopicPreferences, TopicView, UnconfirmedMessage,
-        UnfitRelay, UnreadView, WaitingView, WebObservation, WebReach,
+        UndeliveredView, UnfitRelay, UnreadView, WaitingView, WebObservation, WebReach,
     },
 };
 
@@ -165,7 +165,8 @@ requests! {
     pub fn erase_topic = local.erase_topic(&topic);
 
     /// Looks for members of one topic or of all, and exchanges events with them for at most `timeout_ms`. Unless
-    /// `without_files` is set, it then waits for the files that are on their way.
+    /// `without_files` is set, it then waits for the files that are on their way. With `extends`, it goes on after that
+    /// time while what the two had at the start still moves.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::NoNode`]. It is not an error if no member answers.
@@ -173,8 +174,24 @@ requests! {
         #[serde(default)] topic: Option<TopicRef>,
         timeout_ms: u64,
         #[serde(default)] without_files: bool,
+        #[serde(default)] extends: bool,
     } -> Vec<SyncView>,
-    pub fn sync_topics = local.node()?.sync_topics(topic.as_ref(), timeout_ms, without_files);
+    pub fn request_sync = local.node()?.sync_topics(topic.as_ref(), timeout_ms, without_files, extends);
+
+    /// The milliseconds since a topic was last in sync with a member, as the last node has recorded it. `None` if that
+    /// is not known.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
+    "topic.sync_age" [] TopicSyncAge { topic: TopicRef } -> Option<u64>,
+    pub fn sync_age_ms = local.stored().measure_sync_age(&topic);
+
+    /// The private topics with writes from this device that no other device is known to have.
+    ///
+    /// # Errors
+    /// [`Code::Database`].
+    "topic.undelivered" [Window] TopicUndelivered -> Vec<UndeliveredView>,
+    pub fn undelivered = local.stored().list_undelivered();
 
     /// Sends again those of the user's posts, edits, reactions and deletions that a wrong clock has dated in the
     /// future. Copies with today's time and new ids take their place. Returns the number of copies.

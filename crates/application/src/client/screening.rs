@@ -300,6 +300,7 @@ unscreened! {
         OperationView, OwnDevicesView,
         OwnedTopicView, PairingOffer, PhotosView, PlayableFile, PresenceView, PushObservation, ReceiptsView,
         RemadeView, RemovalView, SentRequestView, SentView, SmallCopyView, SwitchedOnView, SyncView,
-        TicketPreview, TicketView, TopicPreferences, UnconfirmedMessage, UnfitRelay, UnreadView, WebObservation,
+        TicketPreview, TicketView, TopicPreferences, UnconfirmedMessage, UndeliveredView, UnfitRelay, UnreadView,
+        WebObservation,
     }
 }

@@ -190,6 +190,20 @@ impl Client {
         self.peers_of(None)
     }
 
+    /// Syncs for at most `timeout_ms`; see [`request_sync`](Self::request_sync). To learn whether that was enough, use
+    /// [`sync_for`](Self::sync_for).
+    ///
+    /// # Errors
+    /// Those of [`request_sync`](Self::request_sync).
+    pub fn sync_topics(
+        &self,
+        topic: Option<TopicRef>,
+        timeout_ms: u64,
+        without_files: bool,
+    ) -> Pending<'_, Vec<SyncView>> {
+        self.request_sync(topic, timeout_ms, without_files, false)
+    }
+
     /// Exchanges the events and files of one topic, or of all: [`sync_topics`](Self::sync_topics) with files.
     ///
     /// # Errors

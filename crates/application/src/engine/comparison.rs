@@ -5,11 +5,15 @@
 //! reported as equal sets.
 
 use std::{
-    collections::{BTreeMap, btree_map::Entry},
+    collections::{BTreeMap, BTreeSet, btree_map::Entry},
     time::Duration,
 };
 
-use kukuri_domain::{EventId, PeerId, UnixMs, limits::EVENT_FUTURE_MS_MAX};
+use kukuri_domain::{
+    EventId, PeerId, SignedEvent, UnixMs,
+    limits::EVENT_FUTURE_MS_MAX,
+    wire::{SetSummary, last_cut},
+};
 use kukuri_protocol::{safeguard::Safeguard, session::Validity};
 use tokio::time::timeout;
 
@@ -19,7 +23,8 @@ use super::{
 };
 use crate::{
     ports::{
-        ReconcileError, StoreError, SyncAnswer, SyncRequest, TopicSummary, sync_set::SKIP_CURRENT,
+        OwnEvents, ReconcileError, StoreError, SyncAnswer, SyncRequest, TopicSummary,
+        sync_set::SKIP_CURRENT,
     },
     views::{InStepView, OutOfStepView, Standing},
 };
@@ -27,15 +32,30 @@ use crate::{
 /// How long a member may take to answer.
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(5);
 
+/// The most differences between two sets that are listed, and the most rounds of reconciliation for that. Each round
+/// splits a range by 16, so a million events take six.
+const DIFFERENCES_MAX: usize = 256;
+const ROUNDS_MAX: usize = 8;
+
+/// The most bytes of the user's latest events for which one comparison records a receipt.
+const CONFIRMED_BYTES_MAX: usize = 32 << 20;
+
 /// The outcome of one comparison with a member, from the worst to the best.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Comparison {
     /// The member did not answer, or refused.
     Unanswered,
     /// One of the two lacks an event.
-    Different,
+    Different {
+        /// By how many events one set is larger than the other.
+        gap: u64,
+        /// The time from which both keep their events.
+        since: UnixMs,
+    },
     /// This topic has reached its limit for key-value entries and profiles, and the two sets differ only in those.
     SamePosts,
+    /// Each has all that the other had at an earlier comparison. They differ only in what has come since.
+    CaughtUp,
     /// Both have stored the same events. Times for which one of them has dropped its old events are not compared.
     Equal,
 }
@@ -132,7 +152,14 @@ impl TopicHandle {
         if theirs.since > ours.since {
             ours = ports.store.sync_summary(id, cut, theirs.since).await?;
         }
+        let different = Comparison::Different {
+            gap: ours.count.abs_diff(theirs.count),
+            since: ours.since,
+        };
         if ours == theirs {
+            if let Err(error) = self.confirm_latest(peer, ours, now).await {
+                tracing::debug!(%error, "the receipts of the latest writes were not recorded");
+            }
             let agreed = Command::Agreed {
                 peer,
                 set: ours,
@@ -144,7 +171,7 @@ impl TopicHandle {
             // Do it now, because a node that runs for one command would end before the actor does it. A deletion is a
             // new event, so the sets then differ again.
             match self.delete_expired().await {
-                Ok(true) => return Ok(Comparison::Different),
+                Ok(true) => return Ok(different),
                 Ok(false) => {}
                 Err(error) => tracing::debug!(%error, "expired values stay for now"),
             }
@@ -154,8 +181,76 @@ impl TopicHandle {
         if is_full && self.has_same_posts(peer, ours.since).await? {
             Ok(Comparison::SamePosts)
         } else {
-            Ok(Comparison::Different)
+            Ok(different)
         }
+    }
+
+    /// Records that a member who had the same `set` at the time `at` holds the user's latest events.
+    ///
+    /// The session does that only for events that are some seconds old, and expects receipts for the others. A node that
+    /// runs for one command would end before those come.
+    async fn confirm_latest(
+        &self,
+        peer: PeerId,
+        set: SetSummary,
+        at: UnixMs,
+    ) -> Result<(), StoreError> {
+        let store = &self.ports.store;
+        let id = self.keys.id;
+        let query = OwnEvents {
+            written: last_cut(at).max(set.since)..set.cut,
+            also: BTreeSet::new(),
+            are_small_copies: false,
+            bytes_max: CONFIRMED_BYTES_MAX,
+        };
+        let latest = store.own_events(id, query).await?;
+        // If the set has changed meanwhile, one of these events may be new.
+        if latest.is_empty() || store.sync_summary(id, set.cut, set.since).await? != set {
+            return Ok(());
+        }
+        let ids = latest.iter().map(SignedEvent::id).collect();
+        self.take_receipts(peer, ids).await
+    }
+
+    /// The events that only this device or only the member has. `None` if they are many, or the member does not say.
+    pub(crate) async fn list_differences(
+        &self,
+        peer: PeerId,
+        since: UnixMs,
+    ) -> Result<Option<BTreeSet<EventId>>, StoreError> {
+        let mut differences = BTreeSet::new();
+        let mut answer = None;
+        for _ in 0..=ROUNDS_MAX {
+            let step = match self
+                .ports
+                .store
+                .reconcile(self.keys.id, since, answer)
+                .await
+            {
+                Ok(step) => step,
+                Err(ReconcileError::Malformed(_)) => break,
+                Err(ReconcileError::Store(error)) => return Err(error),
+            };
+            differences.extend(step.have.into_iter().chain(step.need));
+            if differences.len() > DIFFERENCES_MAX {
+                break;
+            }
+            let Some(message) = step.next else {
+                return Ok(Some(differences));
+            };
+            let request = SyncRequest::Reconcile { since, message };
+            let Some(SyncAnswer::Reconciled(message)) = self.ask_member(peer, request).await else {
+                break;
+            };
+            answer = Some(message);
+        }
+        Ok(None)
+    }
+
+    /// The number of events in this device's set that were written before `cut`.
+    pub(crate) async fn count_written_before(&self, cut: UnixMs) -> Result<u64, StoreError> {
+        let summary = self.ports.store.sync_summary(self.keys.id, cut, UnixMs(0));
+        Ok(summary.await?.count)
     }
 
     /// Whether the two sets are equal apart from key-value entries and profiles. One round of reconciliation is enough,

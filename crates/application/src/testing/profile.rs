@@ -435,6 +435,7 @@ impl ProfileFiles for FakeProfile {
             has_database: folder.database.is_some(),
             author: folder.me.map(|me| me.person),
             device: folder.me.map(|me| me.device),
+            endpoint: folder.me.map(|me| me.endpoint),
             has_old_vault: false,
         })
     }
@@ -560,12 +561,16 @@ impl ProfileFiles for FakeProfile {
         Ok(database.book)
     }
 
-    async fn file_records(&self) -> Result<Vec<FileRecord>, Failure> {
+    async fn read_store(&self) -> Result<Arc<dyn EventStore>, Failure> {
         self.read_book(None).await?;
         // The store of a profile without a node is closed.
         let store = self.store().fork(self.clock.clone());
         store.reopen();
-        Ok(store.all_file_records(None).await?)
+        Ok(Arc::new(store))
+    }
+
+    async fn file_records(&self) -> Result<Vec<FileRecord>, Failure> {
+        Ok(self.read_store().await?.all_file_records(None).await?)
     }
 
     async fn file_census(&self, author: AuthorId) -> Result<FileCensus, Failure> {

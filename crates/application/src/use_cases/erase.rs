@@ -13,7 +13,7 @@ use crate::{
     catalogue::{failure::Failure, problems::BackupProblem},
     ports::{GroupSecretName, SecretName, SecretVault, founded_name},
     use_cases::{keys::of_vault, last_copies, profile::ProfileFiles},
-    views::FileTotal,
+    views::{FileTotal, UndeliveredView},
 };
 
 /// What would be lost by erasing a profile.
@@ -29,6 +29,9 @@ pub struct ErasePreview {
     /// The files that no other device is known to have. `None` if its database does not open.
     #[serde(default)]
     pub files_only_here: Option<FileTotal>,
+    /// The writes in private topics that no other device is known to have. `None` if its database does not open.
+    #[serde(default)]
+    pub undelivered: Option<Vec<UndeliveredView>>,
 }
 
 /// A profile that was erased.
@@ -55,7 +58,23 @@ pub async fn preview(profile: &dyn ProfileFiles) -> Result<ErasePreview, Failure
         author: state.author,
         owner_keys: if_readable(owner_keys),
         files_only_here: if_readable(records).map(|all| last_copies::only_here(&all, None)),
+        undelivered: if_readable(undelivered(profile).await),
     })
+}
+
+async fn undelivered(profile: &dyn ProfileFiles) -> Result<Vec<UndeliveredView>, Failure> {
+    let state = profile.state()?;
+    let me = state.author.zip(state.endpoint);
+    let Some((author, endpoint)) = me.filter(|_| state.has_database) else {
+        return Ok(Vec::new());
+    };
+    let book = profile.read_book(None).await?;
+    let store = profile.read_store().await?;
+    let listing =
+        last_copies::writes::list_undelivered(store.as_ref(), book.as_ref(), author, endpoint);
+    let listed = listing.await;
+    store.close().await?;
+    listed
 }
 
 /// Turns a failure to read into `None`, because a damaged database must not keep anybody from erasing.

@@ -130,6 +130,7 @@ pub(crate) struct Files {
     /// Lists the members who can be asked for a file.
     directory: Directory,
     queue: Queue,
+    pieces: syncing::PieceCounts,
     replication: Replication,
     holders: Holders,
     /// The user's posts whose pictures still need a scaled-down copy.
@@ -159,6 +160,7 @@ impl Files {
             network,
             metering,
             queue: Queue::default(),
+            pieces: syncing::PieceCounts::default(),
             replication: Replication::default(),
             holders: Holders::default(),
             small_copies: Backlog::default(),

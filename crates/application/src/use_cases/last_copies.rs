@@ -8,6 +8,7 @@
 //! must never present these counts as certain.
 
 mod requests;
+pub(crate) mod writes;
 
 use std::collections::BTreeSet;
 

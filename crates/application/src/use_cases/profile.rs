@@ -14,7 +14,7 @@ use std::{
 };
 
 use async_trait::async_trait;
-use kukuri_domain::{AuthorId, DeviceId, FileId, TopicId};
+use kukuri_domain::{AuthorId, DeviceId, FileId, PeerId, TopicId};
 use kukuri_protocol::membership::Me;
 use serde::{Deserialize, Serialize};
 
@@ -134,6 +134,12 @@ pub trait ProfileFiles: Send + Sync {
     /// If there is no database, or no node of this version has migrated it yet.
     async fn read_book(&self, key: Option<&SecretBytes>) -> Result<Arc<dyn TopicBook>, Failure>;
 
+    /// Opens the stored events for reading, also while a node writes to them. The caller closes the store.
+    ///
+    /// # Errors
+    /// Those of [`read_book`](Self::read_book).
+    async fn read_store(&self) -> Result<Arc<dyn EventStore>, Failure>;
+
     /// Reads the records of all files, also while a node writes to them.
     ///
     /// # Errors
@@ -189,6 +195,8 @@ pub struct ProfileState {
     pub author: Option<AuthorId>,
     /// The device in the record of the keys.
     pub device: Option<DeviceId>,
+    /// Its endpoint.
+    pub endpoint: Option<PeerId>,
     /// Whether it has the encrypted key file of an early version, which kept no record of the keys.
     pub has_old_vault: bool,
 }

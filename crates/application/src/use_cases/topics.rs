@@ -2,7 +2,7 @@
 //!
 //! `join` and `links` join a public topic, `list` lists the joined ones, and `rename` names them. `leave` leaves a
 //! topic, `unheard` says whether a member knows of that, and `erase` deletes it. `sync` waits for one exchange with the
-//! members, and `status` reports on the node and its connections.
+//! members, `last_sync` remembers when one succeeded, and `status` reports on the node and its connections.
 //! `similar` improves the error for a topic that is not joined.
 //!
 //! Founding a private topic and accepting an invite are in `members`.
@@ -10,6 +10,7 @@
 mod clock_dispute;
 mod erase;
 mod join;
+pub(crate) mod last_sync;
 mod leave;
 pub(crate) mod links;
 mod list;

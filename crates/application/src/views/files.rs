@@ -302,7 +302,7 @@ pub struct FileUsage {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct MissingFiles {
-    /// How many this device has yet to fetch.
+    /// How many this device has yet to fetch. The file of a value counts even if it is fetched only on request.
     #[serde(default)]
     pub files_not_here: usize,
     /// How many of the user's own files no other device is known to have.

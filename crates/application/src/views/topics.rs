@@ -164,8 +164,18 @@ pub struct SyncView {
     )]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub cause: Option<Cause>,
-    /// Whether that member and this device hold the same events now.
+    /// Whether that member and this device each have all events that the other had when the sync began.
     pub complete: bool,
+    /// The same, apart from the values and profiles that a full topic refuses, and from the events in `dated_ahead`.
+    #[serde(default)]
+    pub same_posts: bool,
+    /// In a private topic with other people, how many of this device's writes and of the user's files no other device
+    /// is known to have.
+    #[serde(default)]
+    pub undelivered: u64,
+    /// Whether the time ran out while files were being transferred.
+    #[serde(default)]
+    pub files_cut_off: bool,
     /// How many of the user's events are dated in the future by a wrong clock, and have reached no member. Absent if
     /// there are none.
     #[serde(default, skip_serializing_if = "super::is_zero")]
@@ -183,6 +193,18 @@ pub struct SyncView {
     /// The files that were not transferred.
     #[serde(flatten)]
     pub missing: super::MissingFiles,
+}
+
+/// The writes in one private topic that would be lost with this device.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct UndeliveredView {
+    /// The topic.
+    pub topic: TopicName,
+    /// Its id.
+    pub topic_id: TopicId,
+    /// How many messages, values and other changes from this device no other device is known to have.
+    pub count: u64,
 }
 
 /// The placeholder for an id that a node of an earlier version does not send.

@@ -1,6 +1,9 @@
 //! `topic.sync` waits for the files that are on their way, and counts the others.
 
-use kukuri_application::files::FileSettings;
+use kukuri_application::{
+    client::syncing::{Patience, Purpose, Shortfall},
+    files::FileSettings,
+};
 use kukuri_domain::TopicName;
 use tokio::time::Instant;
 
@@ -50,4 +53,41 @@ async fn it_does_not_wait_for_a_file_that_nobody_will_fetch() {
     all[0].post(lobby(), &bytes(1, KIB)).await;
     assert_eq!(sync(&all[0], lobby(), 100).await, (1, 0, false));
     assert_eq!(sync(&all[1], lobby(), 100).await, (0, 0, false));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_transfer_that_is_cut_off_fails_and_one_that_moves_goes_on() {
+    let world = World::default();
+    let slow = FileSettings {
+        upload_max: Some(100 * KIB as u64),
+        ..FileSettings::default()
+    };
+    let [ann, bob] = world.family(slow).await;
+    for (seed, device) in [(1, &ann), (2, &bob)] {
+        let file = ann.put("a", &bytes(seed, 9_000_000)).await;
+        for (wait, expected) in [(Some(10), Some(Shortfall::Incomplete)), (None, None)] {
+            let topic = Some(home().into());
+            let patience = Patience::of(wait, 10);
+            let syncing = device.client.sync_for(Purpose::Everything, topic, patience);
+            assert_eq!(syncing.await.expect("synced").shortfall(), expected);
+        }
+        assert!(bob.has(file));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn it_counts_a_large_value_that_is_fetched_only_on_request() {
+    let world = World::default();
+    let [ann, bob] = world.family(asked()).await;
+    let file = ann.put("a", &bytes(1, 100 * KIB)).await;
+    assert_eq!(sync(&bob, home(), 100).await, (0, 1, false));
+    let shortfall = async || {
+        let patience = Patience::of(None, 10);
+        let syncing = ann.client.sync_for(Purpose::Everything, None, patience);
+        syncing.await.expect("synced").shortfall()
+    };
+    assert_eq!(shortfall().await, Some(Shortfall::Undelivered));
+    bob.fetch(home(), file).await;
+    assert_eq!(sync(&bob, home(), 100).await, (0, 0, false));
+    assert_eq!(shortfall().await, None);
 }

@@ -12,7 +12,7 @@ use kukuri_terminal::language::pick;
 
 use super::{
     DeliveryArgs, FollowArgs,
-    after_help::{AfterHelp, Examples, Text},
+    after_help::{AfterHelp, Examples, Paragraph, Text},
     shared,
 };
 
@@ -66,9 +66,9 @@ pub enum KvCommand {
         /// Which, and when.
         #[command(flatten)]
         deletion: DeletionArgs,
-        #[arg(help = shared::wait())]
-        #[arg(long, value_name = "SECS", default_value_t = 10)]
-        wait: u64,
+        /// How long to wait for a member.
+        #[command(flatten)]
+        sync: WriteSyncArgs,
     },
     #[command(about = pick("Print changes as they happen", "変わったキーをそのつど表示する"))]
     #[command(after_help = WATCH_EXAMPLES)]
@@ -130,12 +130,9 @@ pub enum KvCommand {
         ))]
         #[arg(long, value_name = "WHO", value_parser = trusted)]
         trust: Vec<Trusted>,
-        #[arg(help = pick(
-            "Seconds to wait for a member to receive them, if no node is running",
-            "ノードが動いていないとき、受け取る人を待つ秒数",
-        ))]
-        #[arg(long, value_name = "SECS", default_value_t = 10)]
-        wait: u64,
+        /// How long to wait for a member.
+        #[command(flatten)]
+        sync: WriteSyncArgs,
     },
     #[command(about = pick(
         "Print the keys and values as JSON lines",
@@ -161,6 +158,25 @@ pub enum KvCommand {
     },
 }
 
+/// How a write syncs that depends on the stored values.
+#[derive(Debug, Clone, Copy, Args)]
+pub struct WriteSyncArgs {
+    #[arg(help = pick(
+        "The most seconds for the sync before the write, and for that after it; 0 asks nobody. Without it, \
+         kukuri looks for a member for 10 seconds, and goes on as long as data moves",
+        "書き込みの前後の同期にそれぞれかける最長の秒数。0 なら同期しない。省略すると、メンバーを 10 秒探し、\
+         データが動いている間は続ける",
+    ))]
+    #[arg(long, value_name = "SECS")]
+    pub wait: Option<u64>,
+    #[arg(help = pick(
+        "End with exit code 5 unless another device confirms all of it. It is safe to repeat the command",
+        "すべてを受け取ったとほかのデバイスが確認しなければ、終了コード 5 で終わる。コマンドは繰り返してよい",
+    ))]
+    #[arg(long)]
+    pub require_receipt: bool,
+}
+
 /// Whose writes a reading command believes.
 #[derive(Debug, Clone, Args)]
 pub struct TrustArgs {
@@ -179,8 +195,8 @@ pub struct GetArgs {
     #[arg(help = pick("The key", "キー"))]
     pub key: String,
     #[arg(help = pick(
-        "Sync with a member first; fail with the exit code 5 if none answers",
-        "先にメンバーと同期する。誰も応答しなければ終了コード 5 で失敗する",
+        "Sync with a member first; fail with the exit code 5 unless all its values have arrived",
+        "先にメンバーと同期する。値をすべて受け取れなければ終了コード 5 で失敗する",
     ))]
     #[arg(long)]
     pub fresh: bool,
@@ -197,11 +213,12 @@ pub struct GetArgs {
     #[arg(long, value_name = "REVISION")]
     pub revision: Option<Option<EventRef>>,
     #[arg(help = pick(
-        "Seconds to wait for a member with --fresh, and for the next piece of a file",
-        "--fresh でメンバーを待つ秒数。ファイルの続きを待つ秒数でもある",
+        "The most seconds for the sync of --fresh, and for the next piece of a file. Without it, kukuri waits \
+         30 seconds for a member, and goes on as long as data arrives",
+        "--fresh の同期と、ファイルの続きを待つ最長の秒数。省略すると、メンバーを 30 秒待ち、データが届いている間は続ける",
     ))]
-    #[arg(long, value_name = "SECS", default_value_t = super::SYNC_WAIT_SECS, value_parser = clap::value_parser!(u64).range(1..=600))]
-    pub wait: u64,
+    #[arg(long, value_name = "SECS", value_parser = clap::value_parser!(u64).range(1..=600))]
+    pub wait: Option<u64>,
     /// Whose writes are believed.
     #[command(flatten)]
     pub writers: TrustArgs,
@@ -457,7 +474,15 @@ const LIST_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
     "kukuri kv list lobby --json",
 ])]);
 
+const SYNCS_FIRST: Paragraph = Text(
+    "If no node is running, kukuri first syncs with a member, and afterwards hands over what no member has\n\
+     yet. If no member answers, it works with what is stored here. If a sync is cut off, the exit code is 5.",
+    "ノードが動いていなければ、先にメンバーと同期し、終わったら未配信の書き込みを渡す。誰も応答しなければ、\n\
+     ここに保存されている内容を使う。同期が途中で切れると、終了コードは 5 になる。",
+);
+
 const DELETE_EXAMPLES: AfterHelp = AfterHelp(&[
+    SYNCS_FIRST,
     Text(
         "kukuri deletes the key for all members. A later write brings it back. The exit code is 8 if the key\n\
          holds nothing; --prefix succeeds also if no key matches.",
@@ -547,6 +572,7 @@ const IMPORT_EXAMPLES: AfterHelp = AfterHelp(&[
         "'consul kv export' と 'etcdctl get -w json' の出力は、形式を見分けて Base64 を元に戻す。\n\
          フラグとリースは引き継がないので、値に期限は付かない。大きな値は、kv put と同じくファイルになる。",
     ),
+    SYNCS_FIRST,
     Examples(&[
         "kukuri topic join lobby",
         "kukuri kv import lobby values.jsonl",

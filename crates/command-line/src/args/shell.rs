@@ -105,11 +105,12 @@ pub enum ShellCommand {
     ))]
     Sync {
         #[arg(help = pick(
-            "Seconds to look for members and to exchange, at most",
-            "メンバーを探して交換するのにかける最長の秒数",
+            "Give up after this many seconds. Without it, kukuri looks for a member for 30 seconds, and \
+             goes on as long as data arrives",
+            "この秒数で打ち切る。省略すると、メンバーを 30 秒探し、データが届いている間は続ける",
         ))]
-        #[arg(long, value_name = "SECS", default_value_t = super::SYNC_WAIT_SECS, value_parser = clap::value_parser!(u64).range(1..=600))]
-        wait: u64,
+        #[arg(long, value_name = "SECS", value_parser = clap::value_parser!(u64).range(1..=600))]
+        wait: Option<u64>,
     },
     #[command(about = pick("List the topics that you have joined", "参加しているトピックの一覧"))]
     Topics,

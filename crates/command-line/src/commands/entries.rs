@@ -6,6 +6,7 @@
 
 mod alike;
 mod deleting;
+mod exchange;
 mod exporting;
 mod importing;
 mod reading;
@@ -21,8 +22,11 @@ use kukuri_application::{
 };
 use kukuri_domain::{EntryKey, TopicRef};
 use kukuri_node::{
-    Client, Failure,
-    client::{EntryQuery, EntryWrite, Trust, Trusted, mailbox},
+    Client, Code, Failure,
+    client::{
+        EntryQuery, EntryWrite, Trust, Trusted, mailbox,
+        syncing::{Basis, Patience, When},
+    },
 };
 use kukuri_terminal::{
     asking::has_terminal,
@@ -45,6 +49,10 @@ use crate::args::{DeletionArgs, DeliveryArgs, GetArgs, KvCommand, ProfileArgs, P
 
 pub use value::{LargeValue, Write, no_value, spool_input, write_of};
 
+/// A command that reads many keys does not mention a sync that is this recent. It usually follows `kukuri sync` in a
+/// cron job, whose standard error is mailed.
+const RECENT_SYNC: Duration = Duration::from_secs(5 * 60);
+
 /// Runs the command.
 pub async fn run(args: &ProfileArgs, command: KvCommand) -> Result<(), Failure> {
     match command {
@@ -60,16 +68,16 @@ pub async fn run(args: &ProfileArgs, command: KvCommand) -> Result<(), Failure> 
         KvCommand::Delete {
             topic,
             deletion,
-            wait,
-        } if deletion.prefix => deleting::run(args, &topic, &deletion, wait).await,
+            sync,
+        } if deletion.prefix => deleting::run(args, &topic, &deletion, sync).await,
         KvCommand::Delete {
             topic,
             deletion,
-            wait,
+            sync,
         } => {
             let delivery = DeliveryArgs {
-                wait: Some(wait),
-                require_receipt: false,
+                wait: sync.wait,
+                require_receipt: sync.require_receipt,
             };
             written(args, &topic, deletion_of(&deletion)?.into(), delivery).await
         }
@@ -90,7 +98,7 @@ pub async fn run(args: &ProfileArgs, command: KvCommand) -> Result<(), Failure> 
             file,
             files,
             trust,
-            wait,
+            sync,
         } => {
             importing::import(
                 args,
@@ -98,7 +106,7 @@ pub async fn run(args: &ProfileArgs, command: KvCommand) -> Result<(), Failure> 
                 file.as_deref(),
                 files.as_deref(),
                 &trust,
-                Duration::from_secs(wait),
+                sync,
             )
             .await
         }
@@ -118,7 +126,8 @@ async fn get(args: &ProfileArgs, topic: &str, get: &GetArgs) -> Result<(), Failu
     let got = download::run(args, need, async |client, console| {
         let kv = KvTopic::open(client, console, &topic).await?;
         kv.refresh(get).await?;
-        kv.get(key, get, false).await
+        let got = kv.get(key, get, false).await;
+        kv.with_age(got, Duration::ZERO).await
     });
     got.await.map(drop)
 }
@@ -147,19 +156,32 @@ async fn written(
         kv.check_location(&write, has_terminal()).await?;
         let began = Instant::now();
         let wait = sending::wait_of(delivery.wait, write.file.is_some());
-        let mut waited = Duration::ZERO;
-        if is_conditional(&write.entry)
-            && !sync::before_write(kv.client, console, &topic, wait).await?
-        {
-            // Both waits are for a member, so they share `--wait`.
-            waited = began.elapsed();
-        }
+        let patience = Patience::of(delivery.wait, wait.as_secs());
+        let beside_node = if is_conditional(&write.entry) {
+            When::UnlessAlone
+        } else {
+            When::IfBehind
+        };
+        let when = exchange::when(access, delivery.require_receipt, beside_node);
+        let basis = kv.sync_before(&write, when, patience).await?;
+        // Both waits are for a member, so they share `--wait`.
+        let waited = match basis {
+            Basis::Unanswered => began.elapsed(),
+            Basis::Unasked | Basis::Synced => Duration::ZERO,
+        };
         let mut sending = Sending::begin(access, &topic, wait).await?;
         if delivery.require_receipt {
             sending.require_receipt(wait);
         }
         sending.count_waited(waited);
-        let mut entry = kv.write(write).await?;
+        let lacks_receipt = delivery.require_receipt && basis != Basis::Synced;
+        let mut entry = match kv.write(write).await {
+            // The members may have the key that was to be deleted.
+            Err(failure) if failure.code == Code::NoEntry && lacks_receipt => {
+                return Err(exchange::not_compared());
+            }
+            written => written?,
+        };
         if sending.follow_entry(console, &mut entry).await != entry.revision
             && let Some(again) = kv.client.entry(&topic, entry.key.clone()).await?
         {
@@ -186,7 +208,8 @@ where
 {
     let topic: TopicRef = topic.parse()?;
     with_client(args, Need::Read, async |access, console| {
-        work(KvTopic::open(access.client(), console, &topic).await?).await
+        let kv = KvTopic::open(access.client(), console, &topic).await?;
+        kv.with_age(work(kv.clone()).await, RECENT_SYNC).await
     })
     .await
 }
@@ -261,8 +284,53 @@ impl<'a> KvTopic<'a> {
             return Ok(());
         }
         let topic = (&self.topic).into();
-        let wait = Duration::from_secs(get.wait);
-        sync::before_read(self.client, self.console, &topic, wait).await
+        sync::before_read(self.client, self.console, topic, get.wait).await
+    }
+
+    /// Syncs with a member, if the write is a deletion or has a condition, and so depends on what is stored.
+    pub async fn sync_before(
+        &self,
+        write: &Write,
+        when: When,
+        patience: Patience,
+    ) -> Result<Basis, Failure> {
+        let is_deletion = write.entry.value.is_none() && write.file.is_none();
+        if !is_deletion && !is_conditional(&write.entry) {
+            return Ok(Basis::Unasked);
+        }
+        let topic = (&self.topic).into();
+        match sync::before_write(self.client, self.console, &topic, when, patience).await {
+            // `kv put` stores its value whatever the network does.
+            Err(failure) if failure.code == Code::Network && !is_deletion => {
+                self.console.warn(&say!(
+                    "the sync was cut off, so kukuri compares with what has arrived so far",
+                    "同期が途中で切れたので、これまでに届いた内容と比べます"
+                ));
+                Ok(Basis::Unasked)
+            }
+            basis => basis,
+        }
+    }
+
+    /// Passes on the result of a read. If no node is running, it says how old the last sync is, unless that is less
+    /// than `recent`.
+    async fn with_age<T>(&self, read: Result<T, Failure>, recent: Duration) -> Result<T, Failure> {
+        if self.client.has_node() {
+            return read;
+        }
+        let age = match self.client.sync_age_ms(&self.topic).await {
+            Ok(Some(ms)) if Duration::from_millis(ms) < recent => return read,
+            Ok(age_ms) => render::sync_age(&self.topic.name, age_ms),
+            // A topic that was left gets no newer values.
+            Err(_) => return read,
+        };
+        match read {
+            Ok(_) if self.console.is_json => self.console.warn(&age),
+            Ok(_) => self.console.remark(&age),
+            Err(failure) if failure.code == Code::NoEntry => return Err(failure.detail(age)),
+            Err(_) => {}
+        }
+        read
     }
 
     /// Asks before a value leaves that says where it was taken. Unless `may_ask`, it only warns: scripts

@@ -62,6 +62,7 @@ pub async fn run(args: &ProfileArgs, options: &EraseArgs) -> Result<(), Failure>
         "peer_id": peer_id,
         "owner_keys": preview.owner_keys,
         "files_only_here": preview.files_only_here,
+        "undelivered": preview.undelivered,
         "kept": erased.kept,
     });
     console.answer(&answer, |_| render::erased(&erased, peer_id))

@@ -38,7 +38,7 @@ use super::{
 use crate::args::FILE_WAIT_SECS;
 
 /// How long a command waits by default for a member to receive an event.
-const EVENT_WAIT_SECS: u64 = 10;
+pub const EVENT_WAIT_SECS: u64 = 10;
 
 /// How often to check whether members refuse the event because of its time.
 const CLOCK_EVERY: Duration = Duration::from_secs(1);
@@ -446,30 +446,38 @@ impl<'a> Sending<'a> {
         sent: Sent,
         wait: Duration,
     ) -> Result<(), Failure> {
-        let topic = topic.into();
-        let mut sending = Self::begin(access, &topic, wait).await?;
-        let client = access.client();
+        let sending = Self::begin(access, &topic.into(), wait).await?;
+        sending.see_off(console, sent).await
+    }
+
+    /// The same in this topic.
+    ///
+    /// # Errors
+    /// Those of [`hand_over`](Self::hand_over).
+    pub async fn see_off(mut self, console: Console, sent: Sent) -> Result<(), Failure> {
+        let topic = self.topic.clone();
+        let client = self.client;
         // The entry is the last of many, of which any may be too large.
         if matches!(sent, Sent::Entry(..)) {
-            sending.recount_mailbox().await;
+            self.recount_mailbox().await;
         }
         // What is not shown any more, or was written over, needs nobody.
         let id = match sent {
             Sent::Post(id) => {
                 if let Some(mut post) = client.posts(&topic, vec![id]).await?.pop() {
-                    sending.follow_post(console, &mut post).await;
+                    self.follow_post(console, &mut post).await;
                 }
                 id
             }
             Sent::Entry(key, id) => {
                 let found = client.entry(&topic, key).await?;
                 match found.filter(|entry| entry.revision == id) {
-                    Some(mut entry) => sending.follow_entry(console, &mut entry).await,
+                    Some(mut entry) => self.follow_entry(console, &mut entry).await,
                     None => id,
                 }
             }
         };
-        let has_mailbox = sending.has_mailbox();
+        let has_mailbox = self.has_mailbox();
         let delivery = Delivery::of(client, &topic, id, PostState::default(), has_mailbox).await;
         if is_only_in_mailbox(delivery.people)
             && let Some(mailbox) = mailbox::find(client, &topic).await

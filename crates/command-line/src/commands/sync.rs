@@ -1,26 +1,25 @@
-//! `kukuri sync`, and the sync that precedes a fresh read or a conditional write.
+//! `kukuri sync`, and the syncs around a fresh read or a write that depends on the stored values.
 //!
-//! Must never let a script take stale data for fresh: if no member answers, `sync` and `--fresh` fail.
+//! `client::syncing` decides whether a sync was enough. This module prints the result, and says what helps.
 
 use std::time::Duration;
 
-use kukuri_application::{
-    catalogue::causes::Cause,
-    views::{MailboxView, SyncView},
+use kukuri_domain::TopicRef;
+use kukuri_node::{
+    Client, Code, Failure,
+    client::syncing::{Basis, Patience, Purpose, Shortfall, Synced, When},
 };
-use kukuri_domain::{TopicRef, peer::ConnectionState, words};
-use kukuri_node::{Client, Code, Failure};
 use kukuri_terminal::{console::Console, language::say, render};
 use serde_json::json;
 
 use super::{waiting, with_node};
-use crate::args::ProfileArgs;
+use crate::args::{ProfileArgs, SYNC_WAIT_SECS};
 
 /// `kukuri sync`
 pub async fn run(
     args: &ProfileArgs,
     topic: Option<&str>,
-    wait: Duration,
+    wait: Option<u64>,
     resends: bool,
     is_mailbox_enough: bool,
 ) -> Result<(), Failure> {
@@ -29,12 +28,12 @@ pub async fn run(
         if resends {
             resend(access.client(), console, topic.as_ref()).await?;
         }
-        let extent = if is_mailbox_enough {
-            Extent::Mailboxes
+        let purpose = if is_mailbox_enough {
+            Purpose::Mailbox
         } else {
-            Extent::WithFiles
+            Purpose::Everything
         };
-        show(access.client(), console, topic, wait, extent).await
+        show(access.client(), console, purpose, topic, wait).await
     })
     .await
 }
@@ -68,163 +67,155 @@ async fn resend(
     Ok(())
 }
 
-/// Syncs one topic or all, and prints what came of each.
+/// Syncs one topic or all, and prints what came of each. `wait` is the option `--wait`.
 pub async fn show(
     client: &Client,
     console: Console,
+    purpose: Purpose,
     topic: Option<TopicRef>,
-    wait: Duration,
-    extent: Extent,
+    wait: Option<u64>,
 ) -> Result<(), Failure> {
-    let topics = sync(client, console, topic, wait, extent).await?;
-    let met = has_met(&topics);
-    for topic in &topics {
+    let patience = Patience::of(wait, SYNC_WAIT_SECS);
+    let synced = announced(console, patience, client.sync_for(purpose, topic, patience)).await?;
+    let topics = &synced.topics;
+    for topic in topics {
         for warning in render::limit_warnings(&topic.topic, topic.limits) {
             console.remark(&warning);
         }
     }
-    console.answer(&json!({ "met": met, "topics": topics }), |_| {
-        let lines: Vec<String> = topics.iter().map(render::synced).collect();
-        if lines.is_empty() {
-            render::topics(&[], client.now())
-        } else {
-            lines.join("\n")
+    console.answer(
+        &json!({ "met": synced.has_met(), "topics": topics }),
+        |_| {
+            let lines: Vec<String> = topics.iter().map(render::synced).collect();
+            if lines.is_empty() {
+                render::topics(&[], client.now())
+            } else {
+                lines.join("\n")
+            }
+        },
+    )?;
+    let may_suffice = !synced.has_met() && synced.has_read_mailbox() && synced.cause().is_none();
+    check(&synced).map_err(|failure| {
+        if !may_suffice {
+            return failure;
         }
-    })?;
-    let is_read = topics
-        .iter()
-        .filter_map(|topic| topic.mailbox.as_ref())
-        .any(MailboxView::is_read);
-    match (met, is_read) {
-        (true, _) => Ok(()),
-        (false, true) if extent == Extent::Mailboxes => Ok(()),
-        (false, true) if find_cause(&topics).is_none() => Err(nobody_answered(&topics).hint(
+        failure.hint(
             "if the mailbox is enough for you: kukuri sync --mailbox",
             "メールボックスとの送受信だけでよければ: kukuri sync --mailbox",
-        )),
-        (false, _) => Err(nobody_answered(&topics)),
-    }
+        )
+    })
 }
 
-/// Syncs a topic for `--fresh`. Fails if no member answers.
+/// Syncs a topic for `--fresh`. Fails unless this device then has the values of a member.
 pub async fn before_read(
     client: &Client,
     console: Console,
-    topic: &TopicRef,
-    wait: Duration,
+    topic: TopicRef,
+    wait: Option<u64>,
 ) -> Result<(), Failure> {
-    let topics = sync(client, console, Some(topic.clone()), wait, Extent::Events).await?;
-    if !has_met(&topics) {
-        let mailboxes = topics.iter().filter_map(|topic| topic.mailbox.as_ref());
-        let reached = mailboxes.flat_map(render::mailbox::synced);
-        return Err(reached.fold(nobody_answered(&topics), Failure::detail));
-    }
-    for incomplete in topics.iter().filter(|topic| !topic.complete) {
-        console.remark(&render::synced(incomplete));
-    }
-    Ok(())
+    let patience = Patience::of(wait, SYNC_WAIT_SECS);
+    let syncing = client.sync_for(Purpose::FreshValues, Some(topic), patience);
+    let synced = announced(console, patience, syncing).await?;
+    check(&synced).map_err(|failure| {
+        let topics = synced.topics.iter();
+        let mailboxes = topics.clone().filter_map(|topic| topic.mailbox.as_ref());
+        let limits = topics.flat_map(|it| render::limit_warnings(&it.topic, it.limits));
+        let details = mailboxes.flat_map(render::mailbox::synced).chain(limits);
+        details.fold(failure, Failure::detail)
+    })
 }
 
-/// Syncs a topic for `--if-revision`, and returns whether a member answered. The write goes on without one.
+/// Syncs a topic before a write that depends on its values. The write goes on if no member answers.
 pub async fn before_write(
     client: &Client,
     console: Console,
     topic: &TopicRef,
-    wait: Duration,
-) -> Result<bool, Failure> {
-    if wait.is_zero() {
-        return Ok(false);
+    when: When,
+    patience: Patience,
+) -> Result<Basis, Failure> {
+    let syncing = client.sync_before_write(topic, when, patience);
+    match announced(console, patience, syncing).await {
+        Ok(Basis::Unanswered) => {
+            console.remark(&say!(
+                "no member answered, so kukuri compares with what is stored here",
+                "応答するメンバーがいないので、ここに保存されている内容と比べます"
+            ));
+            Ok(Basis::Unanswered)
+        }
+        Err(failure) if failure.code == Code::Network => Err(failure
+            .detail(say!("nothing was written", "何も書き込んでいません"))
+            .hint(
+                "run the command again to go on; with --wait 0, it compares only with what is stored here",
+                "もう一度実行すると続きから同期します。--wait 0 を付けると、ここに保存されている内容とだけ比べます",
+            )),
+        other => other,
     }
-    let met = match client.topic(topic).await?.state {
-        // The node has just asked everybody, so a script of many writes does not wait at each.
-        Some(ConnectionState::Alone) => false,
-        _ => match events(client, console, topic.clone(), wait).await {
-            Ok(met) => met,
-            // A node of an earlier release has no such request, and syncs by itself while it runs.
-            Err(failure) if failure.code == Code::Request => return Ok(false),
-            Err(failure) => return Err(failure),
-        },
-    };
-    if !met {
-        console.remark(&say!(
-            "no member answered, so kukuri compares with the revision that is stored here",
-            "応答するメンバーがいないので、ここに保存されているリビジョンと比べます"
-        ));
-    }
-    Ok(met)
 }
 
-/// Syncs the events of a topic, and returns whether a member answered.
+/// Syncs the events of a topic for at most `wait`, and returns whether a member answered.
+///
+/// An incomplete exchange is only reported, because moderators must be able to act in a flooded topic.
 pub async fn events(
     client: &Client,
     console: Console,
     topic: TopicRef,
     wait: Duration,
 ) -> Result<bool, Failure> {
-    Ok(has_met(
-        &sync(client, console, Some(topic), wait, Extent::Events).await?,
-    ))
-}
-
-/// What a sync waits for.
-#[derive(Clone, Copy, PartialEq)]
-pub enum Extent {
-    /// The events of a member.
-    Events,
-    /// Their files too.
-    WithFiles,
-    /// The same, unless the mailboxes were read.
-    Mailboxes,
-}
-
-async fn sync(
-    client: &Client,
-    console: Console,
-    topic: Option<TopicRef>,
-    wait: Duration,
-    extent: Extent,
-) -> Result<Vec<SyncView>, Failure> {
-    let timeout_ms = u64::try_from(wait.as_millis()).unwrap_or(u64::MAX);
-    let synced = async {
-        match extent {
-            Extent::Mailboxes => client.sync_mailboxes(topic, timeout_ms).await,
-            _ => {
-                client
-                    .sync_topics(topic, timeout_ms, extent == Extent::Events)
-                    .await
-            }
-        }
+    let patience = Patience {
+        within: wait,
+        extends: false,
     };
-    // Cron mails whatever a job prints on standard error.
-    if console.is_terminal {
-        waiting::announced(console, waiting::looking_for_member(wait), synced).await
-    } else {
-        synced.await
+    let syncing = client.sync_for(Purpose::Events, Some(topic), patience);
+    let synced = announced(console, patience, syncing).await?;
+    if synced.shortfall() == Some(Shortfall::Incomplete) {
+        for topic in &synced.topics {
+            console.remark(&render::synced(topic));
+        }
     }
+    Ok(synced.has_met())
 }
 
-fn has_met(topics: &[SyncView]) -> bool {
-    topics.iter().any(|topic| topic.met)
-}
-
-/// Why nobody answered, if that is known for each of the topics.
-fn find_cause(topics: &[SyncView]) -> Option<Cause> {
-    let causes: Option<Vec<Cause>> = topics.iter().map(|topic| topic.cause).collect();
-    causes?.into_iter().min()
-}
-
-fn nobody_answered(topics: &[SyncView]) -> Failure {
-    if let Some(cause) = find_cause(topics) {
-        let remedy = cause.remedy_with_command();
-        return Failure::new(Code::Network, cause.words()).hint(remedy.en, remedy.ja);
+/// Waits for a sync, and says so on a terminal. Cron would mail whatever a job prints on standard error.
+pub async fn announced<T>(
+    console: Console,
+    patience: Patience,
+    syncing: impl Future<Output = T>,
+) -> T {
+    if !console.is_terminal {
+        return syncing.await;
     }
-    let message = words!(
-        "no member answered",
-        "どのメンバーからも応答がありませんでした"
-    );
-    Failure::new(Code::Network, message)
-        .hint(
-            "try again when a member is online, or see why none is found: kukuri explain TOPIC",
-            "メンバーがオンラインのときにやり直すか、見つからない理由を調べてください: kukuri explain トピック",
+    let line = if patience.extends {
+        say!(
+            "syncing; kukuri gives up if no member answers within {n} seconds",
+            "同期しています（{n} 秒以内にメンバーが応答しなければ打ち切ります）",
+            n = patience.within.as_secs()
         )
+    } else {
+        waiting::looking_for_member(patience.within)
+    };
+    waiting::announced(console, line, syncing).await
+}
+
+/// Checks that a sync was enough, and adds what helps if it was not.
+fn check(synced: &Synced) -> Result<(), Failure> {
+    synced
+        .check()
+        .map_err(|failure| match (synced.shortfall(), synced.cause()) {
+            (Some(Shortfall::Incomplete), _) => failure.hint(
+                "run the command again to go on; without --wait, it lasts as long as data arrives",
+                "もう一度実行すると続きから同期します。--wait を付けなければ、データが届いている間は続けます",
+            ),
+            (Some(Shortfall::Undelivered), _) => failure.hint(
+                "try again when a member of that topic is online; a large file stays here until a member asks for it",
+                "そのトピックのメンバーがオンラインのときにやり直してください。大きなファイルは、メンバーが取得するまで届きません",
+            ),
+            (_, Some(cause)) => {
+                let remedy = cause.remedy_with_command();
+                failure.hint(remedy.en, remedy.ja)
+            }
+            (_, None) => failure.hint(
+                "try again when a member is online, or see why none is found: kukuri explain TOPIC",
+                "メンバーがオンラインのときにやり直すか、見つからない理由を調べてください: kukuri explain トピック",
+            ),
+        })
 }

@@ -248,6 +248,17 @@ pub fn erase_warning(profile: &str, folder: &str, preview: &ErasePreview) -> Str
             "プロファイルを開けないため、どの所有者の鍵が消えるかは分かりません。"
         )),
     }
+    let undelivered = preview.undelivered.iter().flatten();
+    let undelivered = Vec::from_iter(
+        undelivered.map(|it| format!("{} ({})", text::with_sign(&it.topic), it.count)),
+    );
+    if !undelivered.is_empty() {
+        lines.push(say!(
+            "Messages and other changes of yours that exist only on this device, as far as it knows: {topics}. To deliver them first: kukuri sync",
+            "このデバイスの知るかぎり、ここにしかない自分のメッセージや変更: {topics}。先に届けるには: kukuri sync",
+            topics = undelivered.join(", ")
+        ));
+    }
     lines.extend(files_only_here(preview.files_only_here));
     lines.join("\n")
 }

@@ -1,10 +1,16 @@
-//! The lines of `kukuri sync`.
+//! The lines of `kukuri sync`, and of the commands that sync before or after their work.
 
-use kukuri_application::views::{MailboxView, MissingFiles, SyncView};
+use kukuri_application::{
+    client::syncing::Handover,
+    views::{MailboxView, MissingFiles, SyncView},
+};
+use kukuri_domain::{AuthorId, TopicName};
 
+use super::{devices::name_with_key, duration, grouped};
 use crate::{
     language::{self, say},
     quoting::argument,
+    text::with_sign,
 };
 
 /// What came of one topic's sync.
@@ -22,6 +28,11 @@ pub fn synced(view: &SyncView) -> String {
         (true, true) => say!(
             "#{topic}: exchanged all messages and values with a member, but not all files",
             "#{topic}: メッセージと値はメンバーと同じになりましたが、届いていないファイルがあります",
+            topic = topic
+        ),
+        (true, false) if view.same_posts && view.dated_ahead == 0 => say!(
+            "#{topic}: exchanged all messages with a member, but the topic is too full for all values",
+            "#{topic}: メッセージはメンバーと同じになりましたが、トピックがいっぱいで受け取れない値があります",
             topic = topic
         ),
         (true, false) => say!(
@@ -46,6 +57,16 @@ pub fn synced(view: &SyncView) -> String {
         lines.extend(super::mailbox::warnings(&argument(topic), mailbox));
     }
     lines.extend(super::standing::dated_ahead(view.dated_ahead));
+    let writes = view
+        .undelivered
+        .saturating_sub(missing.files_only_here as u64);
+    if writes > 0 {
+        lines.push(say!(
+            "messages and other changes of yours that no other device has: {n}",
+            "ほかのどのデバイスにもない自分のメッセージや変更: {n} 件",
+            n = grouped(writes)
+        ));
+    }
     if missing.files_only_here > 0 {
         lines.push(say!(
             "files of yours that no other device has: {n}",
@@ -61,4 +82,51 @@ pub fn synced(view: &SyncView) -> String {
         ));
     }
     lines.join("\n  ")
+}
+
+/// Who has the result of an import, or of the deletion of many keys.
+pub fn handed_over(handover: &Handover, me: AuthorId) -> String {
+    let stored = say!("stored here", "保存済み");
+    let others = handover.held_by.iter().filter(|it| it.pubkey != me);
+    let others = Vec::from_iter(others.map(name_with_key));
+    let who = others.join(", ");
+    let held = match others.len() {
+        _ if !handover.is_confirmed => {
+            return say!(
+                "{stored}; no member has confirmed all of it yet",
+                "{stored}。すべてを受け取ったと確認できたメンバーはまだいません",
+                stored = stored
+            );
+        }
+        0 if handover.held_by.is_empty() => {
+            say!("another device has it", "ほかのデバイスに届きました")
+        }
+        0 => say!("your other device has it", "自分の別のデバイスに届きました"),
+        1 => say!("{who} has it", "{who} に届きました", who = who),
+        _ => say!("{who} have it", "{who} に届きました", who = who),
+    };
+    format!("{stored} · {held}")
+}
+
+/// How old the values are that a command reads without a node.
+pub fn sync_age(topic: &TopicName, age_ms: Option<u64>) -> String {
+    let age = match age_ms {
+        Some(ms) => say!(
+            "no node is running, and the last sync of {topic} was {time} ago",
+            "ノードは動いておらず、{topic} を最後に同期したのは {time}前です",
+            topic = with_sign(topic),
+            time = duration(ms)
+        ),
+        None => say!(
+            "no node is running, and no sync of {topic} is on record",
+            "ノードは動いておらず、{topic} を同期した記録はありません",
+            topic = with_sign(topic)
+        ),
+    };
+    say!(
+        "{age}; to fetch newer values: kukuri sync {topic}",
+        "{age}。新しい値を受け取るには: kukuri sync {topic}",
+        age = age,
+        topic = argument(topic)
+    )
 }

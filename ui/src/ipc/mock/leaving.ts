@@ -13,6 +13,7 @@ type LeavingCommands =
   | "topic.return"
   | "topic.return_alone"
   | "topic.heard"
+  | "topic.undelivered"
   | "topic.unheard";
 
 type Answers = { [K in LeavingCommands]: (args: Calls[K]["args"]) => Calls[K]["result"] };
@@ -108,6 +109,7 @@ export function leavingAnswers(world: World): Answers {
       return null;
     },
     "topic.heard": ({ topic }) => heardIn(topic),
+    "topic.undelivered": () => world.undelivered,
     "topic.unheard": () => [...world.unheard.keys()].map(heardIn).filter((one) => one.has_others),
   };
 }

@@ -18,6 +18,7 @@ import type {
   Theme,
   TopicPreferences,
   TopicView,
+  UndeliveredView,
 } from "../bindings";
 import { DEVICES } from "./devices";
 import { meshLabWrites } from "./entries";
@@ -130,6 +131,8 @@ export type World = {
   left: Map<string, TopicView>;
   /** The keys of the topics in which no member has heard of the latest change, with an own device that has. */
   unheard: Map<string, string | null>;
+  /** The writes that no other device has. */
+  undelivered: UndeliveredView[];
   /** The text of the file that was dropped on the window, until the page has it. */
   dropped: string | null;
   /** Posts by topic, oldest first; the generated ones of `global` are not among them. */
@@ -227,6 +230,7 @@ export function newWorld(scene: Scene, emit: World["emit"]): World {
     topics: new Map(topics.map((topic) => [topic.name, topic])),
     left: new Map(),
     unheard: new Map(),
+    undelivered: [],
     dropped: null,
     posts,
     writes: new Map(scene.isEmpty ? [] : [["mesh-lab", meshLabWrites()]]),

@@ -616,6 +616,13 @@ describe("files without another copy", () => {
     expect(argsOf(mock, "file.only_here")).toEqual(asked);
   });
 
+  it("include undelivered messages, before the profile is erased", async () => {
+    const { mock } = await openAlbum();
+    mock.world.undelivered = [{ topic: FAMILY, topic_id: topicId(FAMILY), count: 2 }];
+    open({ kind: "erase-profile" });
+    await screen.findByText(/No other device is known to have 2 of your messages/);
+  });
+
   it("are counted before a device is removed, or the dialog says that it cannot tell", async () => {
     const { mock } = await openAlbum();
     mock.world.files.elsewhere = { count: 3, bytes: 2 ** 21 };

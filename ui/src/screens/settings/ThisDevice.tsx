@@ -121,6 +121,8 @@ export function EraseProfileDialog({ onClose }: { onClose: () => void }) {
   const p = t.devices.erase;
   const { value: atStake, error: unread } = useRead(readAtStake, []);
   const onlyHere = useOnlyHere(null);
+  const { value: undelivered, error: uncounted } = useRead(ipc.undelivered, []);
+  const isCounted = onlyHere !== null && (undelivered !== null || uncounted !== null);
   const [isSure, setSure] = useState(false);
   const unheard = useUnheard((store) => store.topics);
   const { isBusy, error, ask } = useAsking();
@@ -136,7 +138,7 @@ export function EraseProfileDialog({ onClose }: { onClose: () => void }) {
           </Button>
           <Button
             look="danger"
-            disabled={atStake === null || onlyHere === null || !isSure}
+            disabled={atStake === null || !isCounted || !isSure}
             aria-busy={isBusy}
             onClick={() => void ask(useApp.getState().erase)}
           >
@@ -160,6 +162,15 @@ export function EraseProfileDialog({ onClose }: { onClose: () => void }) {
         )}
       </ul>
       <OnlyCopies count={onlyHere} where="here" />
+      {undelivered === null || undelivered.length === 0 ? null : (
+        <Notice kind="warn">
+          {p.undelivered(
+            undelivered.reduce((sum, one) => sum + one.count, 0),
+            undelivered.map((one) => isolated(one.topic)),
+          )}
+        </Notice>
+      )}
+      {uncounted === null ? null : <Notice kind="warn">{p.uncounted}</Notice>}
       <Tick isOn={isSure} onChange={setSure}>
         {p.sure}
       </Tick>

@@ -43,7 +43,7 @@ fn an_export_has_pages_and_files_and_its_values_can_be_imported() {
     assert!(read(&format!("out/{}", month.expect("a link"))).contains("&lt;b&gt;river"));
 
     let imported = says(&mika, "kv import shed out/values.jsonl --files out/values");
-    assert_eq!(imported.out, "2 written, 0 unchanged");
+    assert_eq!(imported.out.lines().next(), Some("2 written, 0 unchanged"));
     assert!(printed(&mika, "kv get shed manual") == manual);
     json(&mika, "topic leave lobby");
     node.stop();

@@ -41,7 +41,7 @@ pub struct Import {
     pub expired: u64,
     /// The last write.
     pub last: Option<EntryView>,
-    /// The files that were written.
+    /// The files of the user's values among the lines, whether they were written now or earlier.
     pub files: Vec<FileId>,
     /// What the input loses on its way into the topic, such as the leases of etcd. Show these to the user.
     pub warnings: Vec<Words>,
@@ -49,7 +49,8 @@ pub struct Import {
 
 impl Client {
     /// Writes every value that differs from the topic's. To import files or large values, or to show progress,
-    /// call the methods of [`Import`] one by one instead.
+    /// call the methods of [`Import`] one by one instead. If the node has just started, call
+    /// [`sync_before_write`](Self::sync_before_write) first.
     ///
     /// # Errors
     /// Those of the methods of [`Import`]. The counts in `import` then say how far it got.
@@ -115,6 +116,9 @@ impl Import {
             if passes && line.is_some_and(|line| line.is_held_by(&entry)) {
                 self.lines.remove(&entry.key);
                 self.unchanged += 1;
+                let is_own = entry.author.pubkey == client.author();
+                self.files
+                    .extend(entry.file.filter(|_| is_own).map(|file| file.id));
             }
         };
         client.visit_entries(topic, &prefix, compare).await

@@ -384,6 +384,7 @@ impl Attempt<'_> {
                     self.write(index, bytes).await?;
                 }
                 self.handle(Input::Piece { peer, index });
+                self.files.pieces.add(self.key.topic);
                 self.is_relayed = false;
                 let pieces = self.download.have().clone();
                 let providers = self.download.providers(self.now_ms());

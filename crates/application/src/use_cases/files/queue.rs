@@ -313,11 +313,12 @@ impl Queue {
             .map(|job| job.transfer.clone())
     }
 
-    /// Whether a file of a topic is being fetched, or waits only for its turn.
-    pub(super) fn is_busy(&self, topic: TopicId) -> bool {
+    /// The files of a topic that are being fetched, or wait only for their turn.
+    pub(super) fn list_active(&self, topic: TopicId) -> BTreeSet<FileKey> {
         let state = lock(&self.state);
-        let mut jobs = state.jobs.iter();
-        jobs.any(|(key, job)| key.topic == topic && job.due.is_none())
+        let jobs = state.jobs.iter();
+        let active = jobs.filter(|(key, job)| key.topic == topic && job.due.is_none());
+        active.map(|(key, _)| *key).collect()
     }
 
     /// Returns the topics that have queued files.

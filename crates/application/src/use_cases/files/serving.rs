@@ -198,6 +198,7 @@ impl<'a> Session<'a> {
         let sent = timeout(FRAME_TIMEOUT, self.outgoing.send(frame)).await;
         if let Some((_, used)) = self.upload.as_mut().filter(|_| is_piece) {
             *used = Instant::now();
+            self.files.pieces.add(self.topic.keys().id);
         }
         sent.map_err(|_| Ended)?.map_err(|_| Ended)
     }

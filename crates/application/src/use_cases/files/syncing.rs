@@ -3,7 +3,11 @@
 //! It waits for the files that this device is fetching, and for the user's own files that no other device has yet. Must
 //! never wait for a file that nobody is going to fetch, nor leave one out of the count of what is missing.
 
-use std::{collections::BTreeSet, time::Duration};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Mutex,
+    time::Duration,
+};
 
 use futures_util::future::{join_all, try_join_all};
 use kukuri_domain::{FileId, PeerId, TopicId};
@@ -12,20 +16,40 @@ use tokio::time::sleep;
 use super::{Files, replication::HANDED_OUT_MAX};
 use crate::{
     Failure,
-    engine::TopicHandle,
-    ports::{FileKey, FileStatus, FileUseQuery},
+    engine::{TopicHandle, lock},
+    ports::{FileKey, FileStatus, FileUseQuery, UsedBy},
     views::MissingFiles,
 };
 
 /// The interval at which the transfers are polled.
 const PAUSE: Duration = Duration::from_millis(250);
 
+/// Counts the pieces that were sent or received in each topic, which shows whether a transfer makes progress.
+#[derive(Default)]
+pub(super) struct PieceCounts(Mutex<BTreeMap<TopicId, u64>>);
+
+impl PieceCounts {
+    pub(super) fn add(&self, topic: TopicId) {
+        *lock(&self.0).entry(topic).or_default() += 1;
+    }
+
+    fn get(&self, topic: TopicId) -> u64 {
+        lock(&self.0).get(&topic).copied().unwrap_or(0)
+    }
+}
+
 impl Files {
     /// Waits until a topic's downloads have ended, and no member is about to fetch a file that only this device has.
     ///
-    /// The caller must apply a timeout.
-    pub(crate) async fn exchange(&self, topic: &TopicHandle) -> Result<(), Failure> {
+    /// It does not wait for files that are posted meanwhile. It calls `on_progress` when pieces have moved, and the caller
+    /// must apply a timeout.
+    pub(crate) async fn exchange(
+        &self,
+        topic: &TopicHandle,
+        mut on_progress: impl FnMut(),
+    ) -> Result<(), Failure> {
         let id = topic.keys().id;
+        let mut pieces = self.pieces.get(id);
         self.consider_arrivals().await?;
         self.queue.retry(id);
         let peers = Vec::from_iter(self.reachable(topic).await?.into_keys());
@@ -33,6 +57,7 @@ impl Files {
             .iter()
             .map(|peer| self.ask_about_all(topic, *peer, false));
         try_join_all(asked).await?;
+        let awaited = self.queue.list_active(id);
         // The user's files that no other device has.
         let mut lone = self.missing(id).await?.1;
         // Stop only after two passes in a row in which nothing was being fetched. A member that runs an older version
@@ -40,11 +65,16 @@ impl Files {
         // request.
         let mut was_quiet = false;
         loop {
+            let before = std::mem::replace(&mut pieces, self.pieces.get(id));
+            if pieces > before {
+                on_progress();
+            }
             let mut records = self.ports.store.file_records(lone).await?;
             records.retain(|record| record.is_whole() && record.holders.is_empty());
             lone = records.into_iter().map(|record| record.key).collect();
             let offered = peers.iter().map(|peer| self.takes_any(topic, *peer, &lone));
-            let is_quiet = !join_all(offered).await.contains(&true) && !self.queue.is_busy(id);
+            let is_quiet = !join_all(offered).await.contains(&true)
+                && self.queue.list_active(id).is_disjoint(&awaited);
             if is_quiet && (was_quiet || lone.is_empty()) {
                 return Ok(());
             }
@@ -66,17 +96,19 @@ impl Files {
     async fn missing(&self, topic: TopicId) -> Result<(BTreeSet<FileId>, Vec<FileKey>), Failure> {
         let mut not_here = self.postponed(topic).await;
         let records = self.records_of(topic).await?;
-        if records.is_empty() {
-            return Ok((not_here, Vec::new()));
-        }
         let mut uses = self.ports.store.file_uses(FileUseQuery::ALL).await?;
         uses.retain(|named| named.key.topic == topic && !named.is_overwritten);
         self.remove_muted(&mut uses).await?;
         let current = BTreeSet::from_iter(uses.iter().map(|named| named.key));
+        // A value counts even if its file is fetched only on request, because a script that reads the value needs it.
+        let values = uses.iter().filter(|named| named.by == UsedBy::Entry);
+        let values = BTreeSet::from_iter(values.map(|named| named.key.file));
+        not_here.extend(&values);
         let mut only_here = Vec::new();
         for record in records.iter().filter(|it| current.contains(&it.key)) {
             not_here.remove(&record.key.file);
-            if record.status == FileStatus::Wanted {
+            let lacks_value = values.contains(&record.key.file) && !record.is_whole();
+            if record.status == FileStatus::Wanted || lacks_value {
                 not_here.insert(record.key.file);
             } else if record.is_own && record.is_whole() && record.holders.is_empty() {
                 only_here.push(record.key);

@@ -1,4 +1,4 @@
-//! The requests that count the files which could be lost by erasing a topic or the profile, or by removing a device.
+//! The requests that count the files and writes which could be lost by erasing a topic or the profile, or by removing a device.
 
 use kukuri_domain::{PeerId, TopicRef};
 
@@ -6,10 +6,17 @@ use crate::{
     Failure,
     ports::FileUseQuery,
     use_cases::{context::Stored, last_copies},
-    views::FileTotal,
+    views::{FileTotal, UndeliveredView},
 };
 
 impl Stored {
+    pub(crate) async fn list_undelivered(&self) -> Result<Vec<UndeliveredView>, Failure> {
+        let store = self.store.as_ref();
+        let book = self.book.as_ref();
+        let profile = &self.profile;
+        last_copies::writes::list_undelivered(store, book, profile.author, profile.peer_id).await
+    }
+
     pub(crate) async fn count_files_only_here(
         &self,
         topic: Option<&TopicRef>,

@@ -2,22 +2,28 @@
 //!
 //! The engine does the syncing. This module compares the set of events with the connected members until one has the
 //! same set or the time is up. It also waits for files, and for mailboxes, the Nostr relays at which messages wait for
-//! members who are offline. It must never call a topic complete unless a member has just shown the same set.
+//! members who are offline. It must never call a topic complete unless a member has just shown that each of the two
+//! has all that the other had when the sync began.
 //!
 //! The request to send future-dated events again is here too, because a sync is what reports them.
 
+mod deadline;
 #[cfg(test)]
 mod tests;
 
-use std::time::Duration;
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
 
 use futures_util::{
     FutureExt as _, StreamExt as _, future::try_join_all, stream::FuturesUnordered,
 };
-use kukuri_domain::{PeerId, TopicRef};
+use kukuri_domain::{EventId, PeerId, TopicRef, UnixMs};
 use kukuri_protocol::safeguard::Safeguard;
-use tokio::time::{Instant, sleep, timeout, timeout_at};
+use tokio::time::{Instant, sleep, timeout};
 
+use self::deadline::Deadline;
 use crate::{
     Failure,
     engine::{Comparison, TopicHandle, diagnosis, members},
@@ -25,6 +31,7 @@ use crate::{
     use_cases::{
         context::{Running, apart},
         files::Files,
+        last_copies::writes::count_undelivered,
     },
     views::{MissingFiles, Standing, SyncView},
 };
@@ -36,6 +43,19 @@ const PAUSE_MAX: Duration = Duration::from_secs(1);
 /// How long to wait for a member once all mailboxes have been read.
 const AFTER_MAILBOX: Duration = Duration::from_secs(2);
 
+/// Two sets are searched for their differences only if one has at most this many events more than the other.
+const SMALL_GAP: u64 = 128;
+
+/// What one request waits for, and how long.
+#[derive(Clone, Copy)]
+struct Plan<'a> {
+    /// The files, if it waits for them too.
+    files: Option<&'a Files>,
+    end: Instant,
+    /// Whether a topic may take longer than `end` while its exchange makes progress.
+    extends: bool,
+}
+
 impl Running {
     /// Replaces the user's events that a wrong clock has dated in the future by copies with the present time. Returns
     /// the number of copies.
@@ -45,18 +65,24 @@ impl Running {
         apart(async move { Ok(topic.resend().await?) }).await
     }
 
-    /// Syncs one topic, or all with `None`, and waits up to `timeout_ms` for a member.
+    /// Syncs one topic, or all with `None`, for up to `timeout_ms`. If it `extends`, it then goes on while the exchange
+    /// makes progress.
     pub(crate) async fn sync_topics(
         &self,
         topic: Option<&TopicRef>,
         timeout_ms: u64,
         without_files: bool,
+        extends: bool,
     ) -> Result<Vec<SyncView>, Failure> {
         if let Some(mailboxes) = &self.stored.mailboxes {
             mailboxes.try_again().await;
         }
-        let files = self.files.as_deref().filter(|_| !without_files);
-        self.sync_until(topic, files, deadline(timeout_ms)).await
+        let plan = Plan {
+            files: self.files.as_deref().filter(|_| !without_files),
+            end: deadline(timeout_ms),
+            extends,
+        };
+        self.sync_by(topic, plan).await
     }
 
     /// Like `sync_topics`, but exchanges with the mailboxes first. If all of them could be read, it waits only briefly
@@ -85,31 +111,37 @@ impl Running {
         if are_read {
             end = end.min(Instant::now() + AFTER_MAILBOX);
         }
-        self.sync_until(topic, self.files.as_deref(), end).await
+        let plan = Plan {
+            files: self.files.as_deref(),
+            end,
+            extends: false,
+        };
+        self.sync_by(topic, plan).await
     }
 
-    async fn sync_until(
+    async fn sync_by(
         &self,
         topic: Option<&TopicRef>,
-        files: Option<&Files>,
-        end: Instant,
+        plan: Plan<'_>,
     ) -> Result<Vec<SyncView>, Failure> {
         let mut views = match topic {
-            Some(topic) => vec![sync_topic(&self.resolve_handle(topic).await?, files, end).await?],
-            None => self.sync_all_topics(files, end).await?,
+            Some(topic) => vec![
+                self.sync_topic(&self.resolve_handle(topic).await?, plan)
+                    .await?,
+            ],
+            None => self.sync_all_topics(plan).await?,
         };
-        self.add_flushed_mailboxes(&mut views, end).await?;
+        self.add_flushed_mailboxes(&mut views, plan.end).await?;
+        let synced = views.iter().filter(|view| view.complete);
+        self.record_syncs(synced.map(|view| view.topic_id).collect())
+            .await;
         if let Err(failure) = self.record_clock_dispute(&views).await {
             tracing::debug!(%failure, "a status without a node will not mention the clock");
         }
         Ok(views)
     }
 
-    async fn sync_all_topics(
-        &self,
-        files: Option<&Files>,
-        end: Instant,
-    ) -> Result<Vec<SyncView>, Failure> {
+    async fn sync_all_topics(&self, plan: Plan<'_>) -> Result<Vec<SyncView>, Failure> {
         // A node that runs for one command may not have started every joined topic yet.
         for joined in self.stored.book.list_joined().await? {
             self.engine.resume(joined.id).await?;
@@ -119,7 +151,7 @@ impl Running {
             topics.partition(|topic| topic.keys().is_of_devices());
         // Mark the hidden topics of the user's own devices as in use, so that they search for those devices meanwhile.
         hidden.iter().for_each(TopicHandle::look_at);
-        let synced = shown.iter().map(|topic| sync_topic(topic, files, end));
+        let synced = shown.iter().map(|topic| self.sync_topic(topic, plan));
         let synced = synced.map(|view| view.map(|view| self.engine.skip_ended(view)));
         let views = Vec::from_iter(try_join_all(synced).await?.into_iter().flatten());
         // The topics in `hidden` are those that the user's own devices share. The other devices are often off, so wait
@@ -127,10 +159,83 @@ impl Running {
         for topic in &hidden {
             let members = connected_members(topic).await;
             if members.is_some_and(|members| !members.is_empty()) {
-                self.engine.skip_ended(sync_topic(topic, None, end).await)?;
+                let plan = Plan {
+                    files: None,
+                    ..plan
+                };
+                self.engine.skip_ended(self.sync_topic(topic, plan).await)?;
             }
         }
         Ok(views)
+    }
+
+    /// Syncs the events of one topic and then its files, and reports how far that got.
+    async fn sync_topic(&self, topic: &TopicHandle, plan: Plan<'_>) -> Result<SyncView, Failure> {
+        let id = topic.keys().id;
+        let began = self.stored.now();
+        let deadline = &Deadline::new(plan.end, plan.extends, topic.keys().visibility);
+        let exchange_in_time = |half: TopicHandle| async move {
+            let mut best = Comparison::Unanswered;
+            // If the time runs out, `best` keeps the best result so far.
+            let exchanging = Box::pin(exchange(&half, began, deadline, &mut best));
+            let exchanged = deadline.run(exchanging).await;
+            exchanged.unwrap_or(Ok(())).map(|()| best)
+        };
+        // A moderated topic runs as two topics, the plain one and the circle topic of the approved people. Sync both.
+        let halves = [topic.plain_topic()]
+            .into_iter()
+            .chain(topic.circle_topic());
+        let outcomes = try_join_all(halves.map(exchange_in_time)).await?;
+        let met = outcomes.iter().any(|best| *best != Comparison::Unanswered);
+        let reached = |least| outcomes.iter().all(|best| *best >= least);
+        let mut missing = MissingFiles::default();
+        let mut files_cut_off = false;
+        if let Some(files) = plan.files {
+            if met {
+                let mut has_moved = false;
+                let exchanging = Box::pin(files.exchange(topic, || {
+                    has_moved = true;
+                    deadline.extend();
+                }));
+                let is_late = deadline.run(exchanging).await.transpose()?.is_none();
+                // The time can also run out in the search for files that no member has.
+                files_cut_off = is_late && has_moved;
+            }
+            // Only simulations switch this safeguard off.
+            if Safeguard::CountMissingFiles.is_on() {
+                missing = files.count_missing(id).await?;
+            }
+        }
+        let mut undelivered = 0;
+        if let Some(roster) = self.stored.load_roster(id).await?
+            && roster.is_in
+            && roster.has_others(self.stored.profile.author)
+        {
+            undelivered = missing.files_only_here as u64;
+            if !reached(Comparison::CaughtUp) {
+                undelivered += count_undelivered(self.stored.store.as_ref(), id, &roster).await?;
+            }
+        }
+        let dated_ahead = topic.count_dated_ahead().await?;
+        let cause = if met {
+            None
+        } else {
+            diagnosis::of_silence(&topic.view().await?)
+        };
+        Ok(SyncView {
+            cause,
+            dated_ahead,
+            missing,
+            files_cut_off,
+            undelivered,
+            topic: topic.name(),
+            topic_id: id,
+            met,
+            complete: dated_ahead == 0 && reached(Comparison::CaughtUp),
+            same_posts: reached(Comparison::SamePosts),
+            limits: topic.limits().await,
+            mailbox: None,
+        })
     }
 
     /// Waits until the topics' mailboxes have finished their work, and adds their state to the views.
@@ -164,85 +269,87 @@ fn deadline(timeout_ms: u64) -> Instant {
     sleep(Duration::from_millis(timeout_ms)).deadline()
 }
 
-/// Syncs the events of one topic and then its files, until `end` at the latest, and reports how far that got.
-async fn sync_topic(
-    topic: &TopicHandle,
-    files: Option<&Files>,
-    end: Instant,
-) -> Result<SyncView, Failure> {
-    let exchange_until_end = |half: TopicHandle| async move {
-        let mut best = Comparison::Unanswered;
-        // If the time runs out, `best` keeps the best result so far.
-        let exchanged = timeout_at(end, exchange(&half, &mut best)).await;
-        exchanged.unwrap_or(Ok(())).map(|()| best)
-    };
-    // A moderated topic runs as two topics, the plain one and the circle topic of the approved people. Sync both.
-    let halves = [topic.plain_topic()]
-        .into_iter()
-        .chain(topic.circle_topic());
-    let outcomes = try_join_all(halves.map(exchange_until_end)).await?;
-    let met = outcomes.iter().any(|best| *best != Comparison::Unanswered);
-    let mut missing = MissingFiles::default();
-    if let Some(files) = files {
-        if met {
-            let exchanged = timeout_at(end, files.exchange(topic)).await;
-            exchanged.unwrap_or(Ok(()))?;
-        }
-        // Only simulations switch this safeguard off.
-        if Safeguard::CountMissingFiles.is_on() {
-            missing = files.count_missing(topic.keys().id).await?;
-        }
-    }
-    let dated_ahead = topic.count_dated_ahead().await?;
-    let cause = if met {
-        None
-    } else {
-        diagnosis::of_silence(&topic.view().await?)
-    };
-    Ok(SyncView {
-        cause,
-        dated_ahead,
-        missing,
-        topic: topic.name(),
-        topic_id: topic.keys().id,
-        met,
-        complete: dated_ahead == 0 && outcomes.iter().all(|best| *best == Comparison::Equal),
-        limits: topic.limits().await,
-        mailbox: None,
-    })
-}
-
 /// Exchanges events with the connected members until one has the same set, or no member can connect. `best` keeps the
 /// best result of any comparison.
-async fn exchange(topic: &TopicHandle, best: &mut Comparison) -> Result<(), StoreError> {
+///
+/// It extends the deadline when an event arrives that was written before `began`, and when the two sets are closer in
+/// size than they have been since. So new writes alone keep no sync going.
+async fn exchange(
+    topic: &TopicHandle,
+    began: UnixMs,
+    deadline: &Deadline,
+    best: &mut Comparison,
+) -> Result<(), StoreError> {
     // While the topic has a subscriber, it searches for members more often and with priority.
     let mut events = topic.subscribe();
     let mut pause = PAUSE;
+    let mut old_events = topic.count_written_before(began).await?;
+    let mut least_gaps = BTreeMap::<PeerId, u64>::new();
+    // For each member, the events in which the sets have differed every time that their differences were listed.
+    let mut lasting = BTreeMap::<PeerId, BTreeSet<EventId>>::new();
     while let Some(members) = connected_members(topic).await {
         if members.is_empty() {
             // An event, a lag and a timeout all mean the same: check again for members.
             let _ = timeout(PAUSE_MAX, events.recv()).await;
             continue;
         }
-        let compare = |peer| async move { (peer, topic.compare_with(peer).await) };
-        let mut comparisons: FuturesUnordered<_> = members.into_iter().map(compare).collect();
-        while let Some((peer, comparison)) = comparisons.next().await {
-            let comparison = comparison?;
+        let count = topic.count_written_before(began).await?;
+        if std::mem::replace(&mut old_events, count) < count {
+            deadline.extend();
+            // If events go both ways, those that arrive here widen the gap.
+            least_gaps.clear();
+        }
+        let lists = pause == PAUSE_MAX;
+        let ask = |peer| async move { (peer, compare(topic, peer, lists).await) };
+        let mut comparisons: FuturesUnordered<_> = members.into_iter().map(ask).collect();
+        while let Some((peer, compared)) = comparisons.next().await {
+            let (mut comparison, differences) = compared?;
+            if let Some(differences) = differences {
+                let lasting = lasting.entry(peer).or_insert_with(|| differences.clone());
+                lasting.retain(|id| differences.contains(id));
+                if lasting.is_empty() {
+                    comparison = Comparison::CaughtUp;
+                }
+            }
             *best = comparison.max(*best);
-            // `sync_with` starts the exchange of the missing events. It fails only if the topic has ended.
-            let is_over = match comparison {
-                Comparison::Equal | Comparison::SamePosts => true,
-                Comparison::Different => topic.sync_with(peer).await.is_err(),
-                Comparison::Unanswered => false,
-            };
-            if is_over {
-                return Ok(());
+            match comparison {
+                Comparison::Equal | Comparison::CaughtUp | Comparison::SamePosts => return Ok(()),
+                Comparison::Different { gap, .. } => {
+                    if least_gaps.get(&peer).is_none_or(|least| gap < *least) {
+                        least_gaps.insert(peer, gap);
+                        deadline.extend();
+                    }
+                    // This starts the exchange of the missing events. It fails only if the topic has ended.
+                    if topic.sync_with(peer).await.is_err() {
+                        return Ok(());
+                    }
+                }
+                Comparison::Unanswered => {}
             }
         }
         sleep(pause).await;
         pause = PAUSE_MAX.min(pause * 2);
     }
     Ok(())
+}
+
+/// Compares the set with a member's. If they differ a little and it `lists`, it also returns the events that differ.
+///
+/// In a busy topic some event is always on its way, so the sets are never equal. Only the list shows that the
+/// differences are new ones each time.
+async fn compare(
+    topic: &TopicHandle,
+    peer: PeerId,
+    lists: bool,
+) -> Result<(Comparison, Option<BTreeSet<EventId>>), StoreError> {
+    let comparison = topic.compare_with(peer).await?;
+    let differences = match comparison {
+        Comparison::Different { gap, since } if lists && gap <= SMALL_GAP => {
+            topic.list_differences(peer, since).await?
+        }
+        _ => None,
+    };
+    Ok((comparison, differences))
 }
 
 /// The neighbours that are members. `None` if waiting for one is pointless: the topic has stopped, this device is not a

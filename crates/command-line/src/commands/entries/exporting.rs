@@ -16,7 +16,7 @@ use kukuri_terminal::{console, language::say};
 use kukuri_wiring::{Need, user_file};
 use serde_json::json;
 
-use super::KvTopic;
+use super::{KvTopic, RECENT_SYNC};
 use crate::{
     args::{FILE_WAIT_SECS, ProfileArgs},
     commands::files::download::{self, Download},
@@ -51,6 +51,7 @@ pub(super) async fn export(
             Some(trust) => print(trust.entries(prefix).await?)?,
             None => kv.each_page(prefix, None, async |page| print(page)).await?,
         }
+        kv.with_age(Ok(()), RECENT_SYNC).await?;
         let Some(folder) = folder else {
             warn_of_left_out(files.len(), console.is_json);
             return Ok(None);

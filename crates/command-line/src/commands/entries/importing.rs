@@ -28,11 +28,12 @@ use serde_json::json;
 use super::{
     KvTopic,
     alike::Looks,
+    exchange::Exchange,
     exporting,
     value::{not_read, spool_bytes},
 };
 use crate::{
-    args::ProfileArgs,
+    args::{ProfileArgs, WriteSyncArgs},
     commands::{
         sending::{self, Sending, Sent},
         unless_interrupted, waiting, with_guard,
@@ -46,7 +47,7 @@ pub(super) async fn import(
     file: Option<&Path>,
     folder: Option<&Path>,
     trusted: &[Trusted],
-    wait: Duration,
+    sync: WriteSyncArgs,
 ) -> Result<(), Failure> {
     let topic: TopicRef = topic.parse()?;
     let mut import = match file {
@@ -73,9 +74,9 @@ pub(super) async fn import(
         // The temporary files of large values go when this is dropped.
         let mut spooled = Vec::new();
         let begun = async {
-            // Members are looked for while it is written.
             Sending::begin(access, &topic, Duration::ZERO).await?;
             let kv = KvTopic::open(access.client(), console, &topic).await?;
+            let exchange = Exchange::begin(access, console, &topic, sync).await?;
             if let Some(trust) = kv.trust(trusted).await? {
                 import.rewrite_failing(&trust).await?;
             }
@@ -93,9 +94,9 @@ pub(super) async fn import(
                 Ok(path)
             })?;
             locate_files(&mut import, folder)?;
-            Ok::<_, Failure>(kv)
+            Ok::<_, Failure>((kv, exchange))
         };
-        let kv = tokio::select! {
+        let (kv, exchange) = tokio::select! {
             begun = begun => begun?,
             () = guard.asked() => return Err(Failure::interrupted()),
         };
@@ -107,7 +108,7 @@ pub(super) async fn import(
             began: Instant::now(),
         };
         let result = writing.write(guard).await;
-        writing.end(access, guard, result, wait).await
+        writing.end(access, guard, result, exchange).await
     })
     .await
 }
@@ -208,8 +209,8 @@ impl Writing<'_> {
         self,
         access: &Access,
         guard: &StopGuard,
-        result: Result<(), Failure>,
-        wait: Duration,
+        mut result: Result<(), Failure>,
+        mut exchange: Exchange<'_>,
     ) -> Result<(), Failure> {
         if self.shows_progress() {
             console::in_place("");
@@ -239,11 +240,11 @@ impl Writing<'_> {
             Ok(()) => {}
         }
         let is_done = result.is_ok();
-        if let Some(last) = self.import.last.filter(|_| is_done) {
-            let sent = Sent::Entry(last.key, last.revision);
+        if is_done {
+            let last = self.import.last.map(|it| Sent::Entry(it.key, it.revision));
             tokio::select! {
-                handed = Sending::hand_over(access, *console, topic, sent, wait) => handed?,
-                () = guard.asked() => {}
+                handed = Box::pin(exchange.hand_over(last, &self.import.files)) => handed?,
+                () = guard.asked() => result = Err(Failure::interrupted()),
             }
         }
         sending::warn_of_only_here(access, *console, topic, self.import.files).await;
@@ -255,8 +256,9 @@ impl Writing<'_> {
             "left": left,
         });
         if is_done {
-            console.answer(&form, |_| words)?;
-        } else if console.is_json {
+            return result.and(exchange.answer(form, words));
+        }
+        if console.is_json {
             console.json(&form)?;
         }
         result

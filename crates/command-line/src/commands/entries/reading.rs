@@ -21,7 +21,7 @@ use serde_json::{Value, json};
 
 use super::{KvTopic, alike::Looks, key_of};
 use crate::{
-    args::{GetArgs, HistoryArgs, PageArgs},
+    args::{GetArgs, HistoryArgs, PageArgs, SYNC_WAIT_SECS},
     commands::files::download::Download,
 };
 
@@ -110,7 +110,7 @@ impl KvTopic<'_> {
                 key = key_argument(entry.key.as_str())
             ))?,
             Some(file) => {
-                let patience = Duration::from_secs(get.wait);
+                let patience = Duration::from_secs(get.wait.unwrap_or(SYNC_WAIT_SECS));
                 return Download::to_output(self.topic.clone(), file.clone(), patience).map(Some);
             }
         }

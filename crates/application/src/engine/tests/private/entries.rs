@@ -164,7 +164,7 @@ async fn a_sync_deletes_at_once_and_waits_for_the_member_to_have_that() {
     put(&at_a, "s3cret", Some(1_000)).await;
     sleep(Duration::from_secs(5)).await;
     let compared = at_a.compare_with(b.id).await.expect("compares");
-    assert_eq!(compared, Comparison::Different);
+    assert!(matches!(compared, Comparison::Different { .. }));
     sleep(Duration::from_secs(1)).await;
     let compared = at_a.compare_with(b.id).await.expect("compares");
     assert_eq!(compared, Comparison::Equal);

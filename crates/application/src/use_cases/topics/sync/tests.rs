@@ -3,11 +3,15 @@
 use std::time::Duration;
 
 use kukuri_domain::{TopicKeys, TopicName, TopicRef};
-use tokio::time::Instant;
+use tokio::time::{Instant, sleep};
 
 use crate::{
     Client, Code,
-    client::ReadQuery,
+    client::{
+        EntryQuery, ReadQuery,
+        syncing::{Basis, Patience, Purpose, Shortfall, When},
+    },
+    erase,
     ports::{PeerContact, TopicBook as _},
     testing::{
         eventually,
@@ -58,6 +62,30 @@ impl Member {
         let views = views.expect("synced").into_iter();
         let outcomes = views.map(|view| (view.met, view.complete)).collect();
         (outcomes, began.elapsed() >= TIMEOUT)
+    }
+
+    /// What a sync with the default patience, or with `wait` seconds, leaves undone.
+    async fn shortfall(
+        &self,
+        purpose: Purpose,
+        topic: Option<&str>,
+        wait: Option<u64>,
+    ) -> Option<Shortfall> {
+        let topic = topic.map(|topic| name(topic).into());
+        let synced = self.client.sync_for(purpose, topic, Patience::of(wait, 15));
+        synced.await.expect("synced").shortfall()
+    }
+
+    async fn put(&self, key: &str, value: &str) {
+        let change = write(key, Some(value.to_owned())).expect("an entry");
+        let written = self.client.write_entries(name("den"), vec![change]).await;
+        written.expect("written");
+    }
+
+    async fn count_values(&self, prefix: &str) -> usize {
+        let query = EntryQuery::first_page(name("den"), prefix, 1_000);
+        let page = self.client.entries(&query).await;
+        page.expect("read").entries.len()
     }
 
     async fn post(&self, topic: &str, text: &str) {
@@ -135,6 +163,22 @@ async fn a_member_who_cannot_store_a_post_is_met_but_not_complete() {
     ann.profile.store().set_room(Some(0));
     bob.post("lobby", "no room").await;
     assert_eq!(bob.sync(Some("lobby")).await, (vec![(true, false)], true));
+
+    // New posts do not keep a stalled sync going.
+    let began = Instant::now();
+    let chatting = async {
+        for _ in 0..30 {
+            sleep(Duration::from_secs(10)).await;
+            bob.post("lobby", "no room either").await;
+        }
+    };
+    tokio::select! {
+        shortfall = bob.shortfall(Purpose::Everything, None, None) => {
+            assert_eq!(shortfall, Some(Shortfall::Incomplete));
+        }
+        () = chatting => panic!("it does not end"),
+    }
+    assert!(began.elapsed() < TIMEOUT);
 }
 
 #[tokio::test(start_paused = true)]
@@ -174,9 +218,133 @@ async fn a_full_topic_waits_for_posts_but_not_for_what_it_refuses() {
         ann.post("lobby", &round.to_string()).await;
     }
     assert_eq!(bob.sync(Some("lobby")).await, (vec![(true, false)], false));
+    let shortfall = async |purpose| bob.shortfall(purpose, Some("lobby"), None).await;
+    assert_eq!(shortfall(Purpose::Everything).await, None);
+    assert_eq!(
+        shortfall(Purpose::FreshValues).await,
+        Some(Shortfall::Incomplete)
+    );
 
     hub.set_loses_messages(true);
     ann.profile.store().set_room(Some(0));
     bob.post("lobby", "no room").await;
     assert_eq!(bob.sync(Some("lobby")).await, (vec![(true, false)], true));
+}
+
+/// Ann has 120 large values that Bob lacks, and each call between them takes four seconds.
+async fn two_on_a_slow_line(hub: &Hub) -> (Member, Member) {
+    let (ann, bob) = two(hub).await;
+    hub.set_connected(ann.client.peer_id(), bob.client.peer_id(), false);
+    for key in 0..120 {
+        ann.put(&key.to_string(), &"x".repeat(60_000)).await;
+    }
+    hub.set_loses_messages(true);
+    hub.set_dial_delay(Duration::from_secs(4));
+    hub.set_connected(ann.client.peer_id(), bob.client.peer_id(), true);
+    eventually("they have met again", async || {
+        let view = bob.client.topic(name("den")).await.expect("joined");
+        (view.neighbours > 0).then_some(())
+    })
+    .await;
+    (ann, bob)
+}
+
+#[tokio::test(start_paused = true)]
+async fn on_a_slow_line_it_goes_on_unless_the_user_has_set_a_time() {
+    let (_ann, bob) = two_on_a_slow_line(&Hub::new()).await;
+    let den = name("den").into();
+    let brief = Patience::of(Some(5), 15);
+    let refused = bob.client.sync_before_write(&den, When::Always, brief);
+    assert_eq!(refused.await.map_err(|it| it.code), Err(Code::Network));
+    assert_eq!(
+        bob.shortfall(Purpose::FreshValues, Some("den"), Some(5))
+            .await,
+        Some(Shortfall::Incomplete)
+    );
+    let began = Instant::now();
+    let shortfall = bob.shortfall(Purpose::Everything, Some("den"), None).await;
+    assert_eq!((shortfall, bob.count_values("").await), (None, 120));
+    assert!(began.elapsed() > Duration::from_secs(15));
+}
+
+#[tokio::test(start_paused = true)]
+async fn it_goes_on_while_a_member_fetches_and_says_who_has_it() {
+    let (ann, bob) = two_on_a_slow_line(&Hub::new()).await;
+    let den = name("den").into();
+    let patience = Patience::of(None, 10);
+    let handing = ann
+        .client
+        .sync_after_write(&den, Basis::Synced, &[], patience);
+    let handover = handing.await.expect("synced");
+    assert!(handover.is_confirmed && handover.cut_off.is_none());
+    let held_by = Vec::from_iter(handover.held_by.iter().map(|it| it.pubkey));
+    assert_eq!(held_by, [bob.client.author()]);
+    assert_eq!(bob.count_values("").await, 120);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_member_who_never_stops_writing_does_not_keep_it_incomplete() {
+    let hub = Hub::new();
+    let (ann, bob) = two(&hub).await;
+    hub.set_loses_messages(true);
+    hub.set_dial_delay(Duration::from_millis(300));
+    ann.put("old", "1").await;
+    let writing = async {
+        for key in 0.. {
+            ann.put(&format!("new/{key}"), "1").await;
+            sleep(Duration::from_millis(200)).await;
+        }
+    };
+    tokio::select! {
+        shortfall = bob.shortfall(Purpose::FreshValues, Some("den"), Some(20)) => assert_eq!(shortfall, None),
+        () = writing => {}
+    }
+    assert_eq!(bob.count_values("old").await, 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_stranger_does_not_make_up_for_an_undelivered_private_message() {
+    let hub = Hub::new();
+    let (ann, bob) = two(&hub).await;
+    let _stranger = Member::new(&hub, Some(&ann)).await;
+    ann.post("den", "delivered").await;
+    let undelivered = async || {
+        let preview = erase::preview(&ann.profile).await.expect("it exists");
+        let listed = ann.client.undelivered().await.expect("listed");
+        assert_eq!(preview.undelivered.as_ref(), Some(&listed));
+        Vec::from_iter(listed.into_iter().map(|it| (it.topic, it.count)))
+    };
+    let sync = async || ann.shortfall(Purpose::Everything, None, None).await;
+    assert_eq!(sync().await, None);
+    hub.set_connected(ann.client.peer_id(), bob.client.peer_id(), false);
+    assert_eq!((sync().await, undelivered().await), (None, vec![]));
+
+    // Nobody waits for what is written in a topic without other people.
+    let founded = ann.client.create_private(name("diary")).await;
+    founded.expect("founded");
+    ann.post("diary", "for me").await;
+    ann.post("den", "only here").await;
+    ann.put("door", "1234").await;
+    assert_eq!(sync().await, Some(Shortfall::Undelivered));
+    assert_eq!(undelivered().await, [(name("den"), 2)]);
+    assert_eq!(ann.shortfall(Purpose::Mailbox, None, None).await, None);
+
+    hub.set_connected(ann.client.peer_id(), bob.client.peer_id(), true);
+    assert_eq!(ann.sync(Some("den")).await, (vec![(true, true)], false));
+    eventually("the receipts are stored", async || {
+        undelivered().await.is_empty().then_some(())
+    })
+    .await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_age_of_the_last_sync_is_recorded_without_a_request() {
+    let hub = Hub::new();
+    let (ann, bob) = two(&hub).await;
+    let age = async || bob.client.sync_age_ms(name("den")).await.expect("read");
+    assert_eq!(age().await, None);
+    sleep(Duration::from_secs(60)).await;
+    hub.set_connected(ann.client.peer_id(), bob.client.peer_id(), false);
+    sleep(Duration::from_secs(20 * 60)).await;
+    assert_eq!(age().await.map(|ms| ms / 60_000), Some(20));
 }

@@ -1,0 +1,95 @@
+//! Counts what this device has written in private topics and no other device has confirmed.
+//!
+//! A sync fails while there are such writes, and front ends name them before the user erases the profile. A copy in a
+//! mailbox does not count, because it expires. Neither does the receipt of a removed device, which may be with a thief.
+
+use std::collections::BTreeSet;
+
+use kukuri_domain::{
+    AuthorId, PeerId, SignedEvent, TopicId, UnixMs,
+    event::{is_message_part, membership::is_deletion},
+    topic::Visibility,
+};
+
+use crate::{
+    Failure,
+    engine::{
+        Roster,
+        reserved_keys::is_reserved,
+        talks::{all_talks, unsent::unsent_in},
+    },
+    ports::{EventStore, OwnEvents, Receipt, TopicBook},
+    views::UndeliveredView,
+};
+
+/// How many bytes of the user's newest events in a topic are checked. That is about 50,000 short ones.
+const CHECKED_BYTES_MAX: usize = 32 << 20;
+
+/// Counts this device's messages, values and changes of membership in one topic that no other device has confirmed.
+pub(crate) async fn count_undelivered(
+    store: &dyn EventStore,
+    topic: TopicId,
+    roster: &Roster,
+) -> Result<u64, Failure> {
+    let query = OwnEvents {
+        written: UnixMs(0)..UnixMs(u64::MAX),
+        also: BTreeSet::new(),
+        are_small_copies: false,
+        bytes_max: CHECKED_BYTES_MAX,
+    };
+    let events = store.own_events(topic, query).await?.into_iter();
+    let ids = events.filter(is_users).map(|event| event.id()).collect();
+    let receipts = store.receipts(topic, ids, u32::MAX).await?;
+    let is_held = |receipts: &[Receipt]| receipts.iter().any(|it| roster.state.has_place(it.peer));
+    let mut count = receipts.values().filter(|it| !is_held(it)).count();
+    if roster.is_pending && roster.heard_by_own_device.is_none() {
+        count += roster.unheard.len();
+    }
+    Ok(count as u64)
+}
+
+/// Whether the user has asked for this event. The node writes others by itself, and writes them again if they are lost.
+fn is_users(event: &SignedEvent) -> bool {
+    match event.entry() {
+        Some(entry) => !is_reserved(&entry.key),
+        None => is_message_part(event.kind()) || is_deletion(event.kind()),
+    }
+}
+
+/// Lists the joined private topics in which another person has yet to get something from the device `endpoint`.
+pub(crate) async fn list_undelivered(
+    store: &dyn EventStore,
+    book: &dyn TopicBook,
+    me: AuthorId,
+    endpoint: PeerId,
+) -> Result<Vec<UndeliveredView>, Failure> {
+    let talks = all_talks(store).await?;
+    let mut views = Vec::new();
+    for topic in book.list_joined().await? {
+        if topic.visibility == Visibility::Public {
+            continue;
+        }
+        // The time matters only for invites, which are not read here.
+        let read = |group| Roster::of_locked(me, endpoint, group, UnixMs(0));
+        let roster = book.group(topic.id).await?.and_then(read);
+        let roster = roster.unwrap_or_default();
+        // The other person of a direct message (a *talk*) is no member until it has opened.
+        let talk = talks.iter().find(|talk| talk.topic == topic.id);
+        let mut count = 0;
+        if roster.has_others(me) || talk.is_some_and(|talk| talk.person != me) {
+            count += count_undelivered(store, topic.id, &roster).await?;
+        }
+        if let Some(talk) = talk {
+            let unsent = unsent_in(store, talk).await?;
+            count += unsent.iter().filter(|it| it.post.is_some()).count() as u64;
+        }
+        if count > 0 {
+            views.push(UndeliveredView {
+                topic: topic.name,
+                topic_id: topic.id,
+                count,
+            });
+        }
+    }
+    Ok(views)
+}
