@@ -1,7 +1,7 @@
 //! The index of files: queries for uses and photos here, records and forgotten files in submodules.
 //!
-//! Must never return the use of an event that has expired, nor that of a deleted value: its row stays as long as the
-//! event does.
+//! Must never return the use of a post that has expired, nor that of a value that has left its key's history: its row
+//! stays as long as the event does.
 
 pub(crate) mod forgotten;
 pub(crate) mod records;
@@ -32,14 +32,14 @@ macro_rules! has_file_tag {
 
 pub(crate) use has_file_tag;
 
-/// The uses that meet a condition and have not expired at `?1`.
+/// The uses that meet a condition and have not expired at `?1`. [`Values`] decides when that of an entry ends.
 macro_rules! uses {
     ($condition:literal) => {
         concat!(
             "SELECT created_at, ms, id, hash, size, topic, seq, author, used_by,
                 used_by = 'post' AND expires_at IS NOT NULL
             FROM file_uses
-            WHERE (expires_at IS NULL OR expires_at > ?1) AND ",
+            WHERE (expires_at IS NULL OR expires_at > ?1 OR used_by = 'entry') AND ",
             $condition
         )
     };
@@ -80,10 +80,10 @@ pub(crate) fn uses(
 ) -> rusqlite::Result<Vec<FileUse>> {
     let mut uses = match query {
         FileUseQuery::After { sequence, limit } => {
-            undeleted(conn, AFTER, params![now, to_column(sequence)], limit)
+            judged(conn, AFTER, params![now, to_column(sequence)], limit, now)
         }
-        FileUseQuery::Of(key) => of_file(&mut Values::new(conn), conn, key, now),
-        FileUseQuery::By(author) => undeleted(conn, BY_AUTHOR, params![now, author.0], u32::MAX),
+        FileUseQuery::Of(key) => of_file(&mut Values::new(conn, now), conn, key, now),
+        FileUseQuery::By(author) => judged(conn, BY_AUTHOR, params![now, author.0], u32::MAX, now),
         FileUseQuery::Posts {
             topic,
             before,
@@ -133,14 +133,15 @@ fn is_in_a_circle(
     Ok(false)
 }
 
-/// The first `limit` uses of a query that are not those of deleted values.
-fn undeleted(
+/// The first `limit` uses of a query that are not those of ended values.
+fn judged(
     conn: &Connection,
     query: &str,
     parameters: impl Params,
     limit: u32,
+    now: i64,
 ) -> rusqlite::Result<Vec<FileUse>> {
-    let mut values = Values::new(conn);
+    let mut values = Values::new(conn, now);
     let mut statement = conn.prepare_cached(query)?;
     let rows = statement.query_map(parameters, file_use)?;
     rows.filter_map(|row| row.and_then(|named| values.judge(named)).transpose())
@@ -210,6 +211,7 @@ fn file_use(row: &Row<'_>) -> rusqlite::Result<FileUse> {
         author: AuthorId(row.get(7)?),
         by: by.ok_or_else(|| damaged(format!("'{used_by}' is no use of a file")))?,
         is_overwritten: false,
+        is_last_overwritten: false,
         is_disappearing: row.get(9)?,
     })
 }

@@ -102,7 +102,7 @@ pub enum StoreError {
 pub enum StoreTrouble {
     /// [`StoreError::DiskFull`].
     DiskFull,
-    /// Less than `storage.disk_free_min` is free. Only public topics stop at that.
+    /// Less than `storage.disk_free_min` is free. Public topics and very large private ones stop at that.
     DiskLow,
     /// [`StoreError::ReadOnly`].
     ReadOnly,

@@ -189,12 +189,7 @@ impl Running {
                 return Err(PostProblem::TimerNeedsOpenTalk.into());
             }
         }
-        let has_deletion = writes.iter().any(|write| write.value.is_none());
         let posted = handle.write_entries(writes).await?;
-        // A deleted value may have been a file. Remove the files that no event refers to any more.
-        if let Some(files) = self.files.as_ref().filter(|_| has_deletion) {
-            files.release(handle.keys().id).await;
-        }
         Ok(self.build_entry_views(&handle, posted))
     }
 

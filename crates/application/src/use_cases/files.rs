@@ -95,7 +95,7 @@ const SWEEP_PERIOD: Duration = Duration::from_secs(60 * 60);
 
 /// How long a file that the user posted stays after the last event that refers to it has gone.
 ///
-/// The user may delete a key-value entry and write it again a moment later.
+/// A key-value write that was dated ahead is withdrawn, and written again a moment later.
 const OWN_GRACE: Duration = Duration::from_secs(10);
 
 /// The adapters and settings that a profile needs to hold files.
@@ -327,7 +327,7 @@ impl Files {
 
     /// Removes the files that no event names any more.
     async fn sweep(&self) {
-        // Wake up at the events that can leave a file unused, such as the deletion of an entry or a post.
+        // Wake up at the events that can leave a file unused, such as the withdrawal of a write or a post's deletion.
         let changed = self.woken_by(|_, event| match event {
             TopicEvent::Entry { entry } => entry.value.is_none() && entry.value_base64.is_none(),
             TopicEvent::PostChanged { .. } | TopicEvent::Resync => true,

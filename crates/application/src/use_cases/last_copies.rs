@@ -107,6 +107,7 @@ mod tests {
             author: AuthorId([0; 32]),
             by,
             is_overwritten: by == UsedBy::Entry && size != CURRENT_VALUE,
+            is_last_overwritten: false,
             is_disappearing: false,
         }
     }

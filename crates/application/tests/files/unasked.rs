@@ -165,7 +165,7 @@ async fn an_archive_of_private_topics_fetches_and_serves_for_somebody_who_is_mut
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_file_of_a_deleted_value_goes_and_an_overwritten_one_is_not_fetched() {
+async fn deleted_and_overwritten_values_stay_and_are_fetched_only_on_request() {
     let world = World::default();
     let [ann, bob] = world.family(FileSettings::default()).await;
     let deleted = ann.put("scan", &bytes(1, KIB)).await;
@@ -181,9 +181,8 @@ async fn the_file_of_a_deleted_value_goes_and_an_overwritten_one_is_not_fetched(
     };
     let written = ann.client.write_entries(home(), vec![deletion]).await;
     written.expect("deleted");
-    assert!(!ann.has(deleted));
     settle().await;
-    assert!(!bob.has(deleted));
+    assert!(ann.has(deleted) && bob.has(deleted));
 
     let cat = world.person(FileSettings::default(), &[&ann]).await;
     ann.invite(&cat).await;
@@ -192,6 +191,7 @@ async fn the_file_of_a_deleted_value_goes_and_an_overwritten_one_is_not_fetched(
         [false, false, true]
     );
     cat.fetch(home(), old).await;
+    cat.fetch(home(), deleted).await;
 }
 
 #[tokio::test(start_paused = true)]

@@ -61,7 +61,7 @@ pub(crate) fn all(conn: &Connection, hash: Option<FileHash>) -> rusqlite::Result
 /// See `FileIndex::unused_file_records`.
 pub(crate) fn unused(conn: &Connection, now: i64) -> rusqlite::Result<Vec<FileRecord>> {
     let mut records = sql::rows(conn, UNUSED, [now], record)?;
-    let mut values = Values::new(conn);
+    let mut values = Values::new(conn, now);
     let mut used = BTreeSet::new();
     for record @ FileRecord { key, .. } in &records {
         if !of_file(&mut values, conn, *key, now)?.is_empty()

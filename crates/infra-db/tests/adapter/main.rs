@@ -149,6 +149,14 @@ async fn store_and_book_keep_the_contract_of_private_topics() {
 }
 
 #[tokio::test]
+async fn the_store_keeps_the_files_of_ended_values_for_30_days() {
+    let home = home();
+    let clock = Arc::new(ManualClock::new(NOW));
+    let db = open_without_user(home.path(), u64::MAX, clock.clone()).await;
+    contract::ended_values_keep_their_files(&db, &clock).await;
+}
+
+#[tokio::test]
 async fn the_store_keeps_the_contract_of_the_file_index() {
     contract::file_index(|ceiling| async move {
         let home = home();

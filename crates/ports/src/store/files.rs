@@ -13,7 +13,10 @@ pub const HOLDERS_MAX: usize = 128;
 
 /// The index. The uses follow from the events: [`EventLog::commit`](super::EventLog::commit) and whatever
 /// removes an event change them in the same transaction. An event that was deleted, has expired or was
-/// set aside names no file, nor does a write to an entry that a later write has deleted. Muting changes nothing here.
+/// set aside names no file. A write to an entry is the exception: it names its file for as long as small values can be
+/// read back ([`LOST_KEPT_MS`](kukuri_domain::entry::LOST_KEPT_MS)) after it has expired, or after the last deletion of
+/// its key. That deletion counts from its arrival at the earliest, since its author chooses its date.
+/// Muting changes nothing here.
 /// The events of a chosen circle topic ([`crate::circles`]) name files of its plain topic.
 #[async_trait]
 pub trait FileIndex: Send + Sync {
@@ -103,8 +106,10 @@ pub struct FileUse {
     pub author: AuthorId,
     /// What kind of event it is.
     pub by: UsedBy,
-    /// Whether it is a write to an entry that has lost to another value.
+    /// Whether it is a write to an entry that has lost to another value or to a deletion, or has expired.
     pub is_overwritten: bool,
+    /// Whether it is the latest of its key's overwritten writes that name a file, and has not expired.
+    pub is_last_overwritten: bool,
     /// Whether it is a post that will expire. Backups leave those out.
     pub is_disappearing: bool,
 }

@@ -27,7 +27,7 @@ pub use calls::calls;
 pub use entries::entry_store;
 pub use erasing::{erasing, fill_for_backup, what_a_backup_holds};
 pub use file_index::{
-    file_index,
+    ended_values_keep_their_files, file_index,
     search::{posts_with_files, what_is_found_of_files},
 };
 pub use file_store::{file_bytes, file_store};

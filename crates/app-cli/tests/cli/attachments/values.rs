@@ -57,6 +57,18 @@ fn slow_a_large_value_comes_to_another_member_byte_for_byte() {
             .out
             .contains("(file, 600 kB")
     );
+
+    // Any member can delete the key, and both can still read the value back.
+    json(&ken, "kv delete family manual");
+    let revision = written["revision"].as_str().expect("a revision");
+    for reader in [&mika, &ken] {
+        assert!(
+            printed(
+                reader,
+                &format!("kv get family manual --revision {revision}")
+            ) == manual
+        );
+    }
 }
 
 #[test]

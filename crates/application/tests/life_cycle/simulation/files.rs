@@ -28,7 +28,7 @@ pub(super) struct PostedFile {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Fate {
     Stays,
-    /// Its entry was overwritten, another write may beat it, or its deletion has crashed.
+    /// Its entry was overwritten or deleted, another write may beat it, or its deletion has crashed.
     MayGo,
     /// By this event.
     Deleted(EventId),
@@ -123,28 +123,24 @@ impl Simulation {
         let PostedFile {
             topic, event, key, ..
         } = self.file(number);
-        let (index, deletion) = match key {
+        match key {
+            // The file of a deleted value stays in its key's history, like that of an overwritten one.
             Some(key) => {
-                let is_value = |file: &PostedFile| (file.topic, file.key) == (topic, Some(key));
-                let index = self.files.iter().rposition(is_value).expect("it has one");
                 let wins = self.overwrite(by, topic, key);
                 let writes = vec![EntryWrite::delete(entry_key(key))];
                 let written = client.write_entries(by_id(topic), writes).await?;
-                if !wins {
-                    return Ok(());
+                if wins {
+                    self.record_winner(topic, key, written[0].revision);
                 }
-                self.record_winner(topic, key, written[0].revision);
-                (index, written[0].revision)
             }
             None => {
                 let index = self.numbered_files[&number];
                 self.files[index].fate = Fate::MayGo;
                 let deletion = client.delete(by_id(topic), event).await?.id;
                 self.record_written(by, topic, deletion, Some(event));
-                (index, deletion)
+                self.files[index].fate = Fate::Deleted(deletion);
             }
-        };
-        self.files[index].fate = Fate::Deleted(deletion);
+        }
         Ok(())
     }
 
@@ -290,7 +286,7 @@ impl Simulation {
         Ok(())
     }
 
-    /// Invariant 14: a member that has the deletion of a file has no byte of it. That of a post goes with its text.
+    /// Invariant 14: a member that has the deletion of a post has no byte of its file, once its text must be gone.
     pub(super) async fn check_deleted_files_are_gone(&self) -> Checked {
         for file in &self.files {
             let Fate::Deleted(deletion) = file.fate else {
@@ -303,7 +299,6 @@ impl Simulation {
                     !(self.disks[&device].events.contains(&deletion)
                         && of_post.is_none_or(|it| self.must_erase(it))
                         && self.has_any_of(device, file.id)
-                        && !is_carried_over(&self.disks[&device], file)
                         && self.standing(device, file.topic).await == Some(Standing::In)),
                     "{device} still has {file}, which was deleted"
                 );

@@ -10,6 +10,7 @@ use std::{future::Future, ops::Deref, slice};
 
 use kukuri_domain::{
     EntryKey, EntryValue, FileId, Hlc, TopicId, TopicName, UnixMs, VerifiedEvent,
+    entry::LOST_KEPT_MS,
     event::{Draft, PhotoOf},
     file::{Attachment, Digest, MediaType},
 };
@@ -17,7 +18,7 @@ use kukuri_domain::{
 use super::{BASE, FakeIdentity, OTHER, TOPIC, assert_closed, author, founded, put};
 use crate::{
     EventStore, FileChange, FileKey, FileUse, FileUseQuery, GroupChange, Origin, TopicBook, UsedBy,
-    testing::eventually,
+    testing::{clock::ManualClock, eventually},
 };
 
 const HOUR_MS: u64 = 3_600_000;
@@ -323,35 +324,72 @@ async fn a_later_write_overwrites_or_deletes_a_value(store: &impl EventStore) {
         let who = if picture.is_some() { 1 } else { 2 };
         put(store, TOPIC, &[signed(who, draft)], Origin::Peer).await;
         let all = uses_after(store, 0).await.into_iter();
-        Vec::from_iter(all.map(|found| (found.key.file, found.is_overwritten)))
+        Vec::from_iter(all.map(|found| (found.is_overwritten, found.is_last_overwritten)))
     };
-    assert_eq!(write_at(Some(1), 1).await, [(file(1), false)]);
+    let [current, last, older] = [(false, false), (true, true), (true, false)];
+    assert_eq!(write_at(Some(1), 1).await, [current]);
     let want = vec![(key(TOPIC, 1), FileChange::Want(BASE))];
     store.change_files(want).await.expect("changed");
     let unused = async || store.unused_file_records().await.expect("unused").len();
+    assert_eq!(write_at(Some(2), 3).await, [last, current]);
+    assert_eq!(write_at(None, 4).await, [older, last]);
     assert_eq!(
-        write_at(Some(2), 3).await,
-        [(file(1), true), (file(2), false)]
+        write_at(Some(3), 2).await,
+        [older, last, older],
+        "it comes late"
     );
+    assert_eq!(write_at(Some(4), 5).await, [older, last, older, current]);
+    assert_used(store, TOPIC, &[1, 2, 3, 4]).await;
+    assert_eq!(unused().await, 0);
+}
+
+/// Checks for how long deleted and expired values name their files. `store` is empty, and its `clock` is at [`BASE`].
+///
+/// # Panics
+/// When a promise is broken.
+pub async fn ended_values_keep_their_files(store: &impl EventStore, clock: &ManualClock) {
+    // The deletion claims to be a year old.
+    let ms = BASE.0 - 365 * 24 * HOUR_MS;
+    let manual = EntryKey::new("manual").expect("a key");
+    let drafts = [
+        write(1, UnixMs(ms - 1), None),
+        Draft::entry(&lobby(), &manual, None, Hlc { ms, counter: 0 }, None),
+        write(2, at(1), Some(UnixMs(BASE.0 + 1_000))),
+    ];
+    put(
+        store,
+        TOPIC,
+        &drafts.map(|draft| signed(1, draft)),
+        Origin::Peer,
+    )
+    .await;
+    let want = [1, 2].map(|n| (key(TOPIC, n), FileChange::Want(BASE)));
+    store.change_files(want.into()).await.expect("changed");
+    let unused = async || store.unused_file_records().await.expect("unused").len();
+
+    clock.advance(LOST_KEPT_MS - 1);
+    let all = uses_after(store, 0).await.into_iter();
+    let all = all.map(|found| (found.is_overwritten, found.is_last_overwritten));
+    assert_eq!(Vec::from_iter(all), [(true, true), (true, false)]);
     assert_eq!(unused().await, 0);
 
-    assert_eq!(write_at(None, 4).await, []);
-    assert_eq!(write_at(Some(3), 2).await, [], "it comes late");
-    assert_eq!(write_at(Some(4), 5).await, [(file(4), false)]);
-    assert_used(store, TOPIC, &[4]).await;
+    clock.advance(1);
+    assert_used(store, TOPIC, &[2]).await;
     assert_eq!(unused().await, 1);
     let sequence = 0;
     let limit = 1;
     let page = uses(store, FileUseQuery::After { sequence, limit }).await;
-    assert_eq!(page.len(), 1, "deleted values do not count towards a page");
+    assert_eq!(page.len(), 1, "ended values do not count towards a page");
+
+    clock.advance(1_000);
+    assert_used(store, TOPIC, &[]).await;
+    assert_eq!(unused().await, 2);
 }
 
 async fn what_expired_uses_nothing(store: &impl EventStore) {
     let drafts = [
         expiring(post(&[1], at(1)), BASE.secs()),
         expiring(post(&[2], at(2)), BASE.secs() + 1),
-        write(3, at(3), Some(BASE)),
-        write(4, at(4), Some(UnixMs(BASE.0 + 1))),
         expiring(photo(PhotoOf::Person, Some(5), at(5)), BASE.secs()),
     ];
     put(
@@ -361,7 +399,7 @@ async fn what_expired_uses_nothing(store: &impl EventStore) {
         Origin::Peer,
     )
     .await;
-    assert_used(store, TOPIC, &[2, 4]).await;
+    assert_used(store, TOPIC, &[2]).await;
     assert_photos(store, &[]).await;
 }
 
@@ -552,7 +590,13 @@ mod tests {
     use std::sync::Arc;
 
     use super::*;
-    use crate::testing::{book::MemoryBook, clock::ManualClock, store::MemoryStore};
+    use crate::testing::{book::MemoryBook, store::MemoryStore};
+
+    #[tokio::test]
+    async fn the_fake_keeps_the_files_of_ended_values_for_30_days() {
+        let clock = Arc::new(ManualClock::new(BASE));
+        ended_values_keep_their_files(&MemoryStore::new(clock.clone()), &clock).await;
+    }
 
     #[tokio::test]
     async fn the_fake_keeps_the_contract_of_the_file_index() {

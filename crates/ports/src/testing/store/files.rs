@@ -1,9 +1,17 @@
 //! The fake's index of files. It computes the uses from the events at each query.
 
-use std::{cell::LazyCell, cmp::Reverse, collections::BTreeMap};
+use std::{
+    cell::LazyCell,
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+};
 
 use async_trait::async_trait;
-use kukuri_domain::{EntryKey, SignedEvent, TopicId, entry::EntryRank, file::FileHash};
+use kukuri_domain::{
+    EntryKey, SignedEvent, TopicId, UnixMs,
+    entry::{EntryRank, LOST_KEPT_MS},
+    file::FileHash,
+};
 
 use super::{MemoryStore, Row, State, Topic};
 use crate::{
@@ -12,24 +20,45 @@ use crate::{
     circles::{founders_record, merge_uses, topics_of_circles},
 };
 
+/// What the writes to one key say about the files of its values.
+#[derive(Default)]
+struct KeyHistory {
+    winner: Option<EntryRank>,
+    /// The last deletion, and the time from which it counts.
+    deletion: Option<(EntryRank, UnixMs)>,
+    /// The writes that name a file.
+    with_files: BTreeSet<EntryRank>,
+}
+
 impl Topic {
+    fn is_in_history(&self, ended_at: UnixMs) -> bool {
+        ended_at.0.saturating_add(LOST_KEPT_MS) > self.now.0
+    }
+
     fn counts(&self, row: &Row) -> bool {
         let deleted_at = self.deleted_at(row.event.id(), row.event.author());
         match row.event.entry() {
-            Some(entry) => entry.expires_at.is_none_or(|at| at > self.now),
+            Some(entry) => entry.expires_at.is_none_or(|at| self.is_in_history(at)),
             None => !row.has_expired(self.now) && deleted_at.is_none(),
         }
     }
 
-    /// Of each key, the rank of its last write and of its last deletion.
-    fn last_writes(&self) -> BTreeMap<EntryKey, (Option<EntryRank>, Option<EntryRank>)> {
-        let mut last = BTreeMap::<EntryKey, (Option<EntryRank>, Option<EntryRank>)>::new();
-        for entry in self.rows.values().filter_map(|row| row.event.entry()) {
-            let (write, deletion) = last.entry(entry.key).or_default();
-            *write = Some(entry.rank).max(*write);
-            *deletion = entry.value.is_none().then_some(entry.rank).max(*deletion);
+    fn key_histories(&self) -> BTreeMap<EntryKey, KeyHistory> {
+        let mut histories = BTreeMap::<EntryKey, KeyHistory>::new();
+        for row in self.rows.values() {
+            let Some(entry) = row.event.entry() else {
+                continue;
+            };
+            let history = histories.entry(entry.key).or_default();
+            history.winner = history.winner.max(Some(entry.rank));
+            if entry.value.is_none() {
+                let at = entry.rank.clock.at().max(row.received_at);
+                history.deletion = history.deletion.max(Some((entry.rank, at)));
+            } else if !row.files.is_empty() {
+                history.with_files.insert(entry.rank);
+            }
         }
-        last
+        histories
     }
 }
 
@@ -37,19 +66,25 @@ impl State {
     fn uses(&self) -> Vec<FileUse> {
         let mut uses = Vec::new();
         for (topic, state) in &self.topics {
-            let last_writes = LazyCell::new(|| state.last_writes());
+            let histories = LazyCell::new(|| state.key_histories());
             for row in state
                 .rows
                 .values()
                 .filter(|row| !row.files.is_empty() && state.counts(row))
             {
                 let mut is_overwritten = false;
+                let mut is_last_overwritten = false;
                 if let Some(entry) = row.event.entry() {
-                    let (write, deletion) = last_writes[&entry.key];
-                    if deletion > Some(entry.rank) {
+                    let history = &histories[&entry.key];
+                    let has_ended = |(rank, at)| rank > entry.rank && !state.is_in_history(at);
+                    if history.deletion.is_some_and(has_ended) {
                         continue;
                     }
-                    is_overwritten = write > Some(entry.rank);
+                    let is_live = entry.is_live(state.now);
+                    let mut ranks = history.with_files.iter();
+                    let last = ranks.rfind(|rank| Some(**rank) != history.winner);
+                    is_overwritten = history.winner > Some(entry.rank) || !is_live;
+                    is_last_overwritten = last == Some(&entry.rank) && is_live;
                 }
                 uses.extend(row.files.iter().map(|(sequence, file)| FileUse {
                     sequence: *sequence,
@@ -61,6 +96,7 @@ impl State {
                     author: row.event.author(),
                     by: UsedBy::of(&row.event),
                     is_overwritten,
+                    is_last_overwritten,
                     is_disappearing: row.event.is_message_part() && row.alone.until.is_some(),
                 }));
             }
