@@ -19,7 +19,8 @@ use std::{
 
 use kukuri_domain::{AuthorId, UnixMs, topic::GroupId};
 use kukuri_ports::{
-    FileChange, FileRecord, FileUse, FileUseQuery, GroupSecret, SecretBytes, StoreError,
+    FileChange, FileRecord, FileUse, FileUseQuery, GroupSecret, RecordChanges, SecretBytes,
+    StoreError,
 };
 use rusqlite::Connection;
 use tempfile::TempDir;
@@ -29,7 +30,7 @@ use crate::{
     convert::to_column,
     erasing::{Batch, list_ending_messages},
     error::{file_error, sqlite_error},
-    files, groups, migrations,
+    files, groups, migrations, records,
     sealing::Sealer,
     writer::{drafts, erasing::erase},
 };
@@ -39,6 +40,9 @@ const LOOK_EVERY: Duration = Duration::from_millis(100);
 
 /// The first schema that has secrets.
 const SCHEMA_WITH_SECRETS: i64 = 8;
+
+/// The first schema that has records of the profile.
+const SCHEMA_WITH_RECORDS: i64 = 13;
 
 /// The first schema that has files.
 const SCHEMA_WITH_FILES: i64 = 15;
@@ -219,6 +223,21 @@ impl DatabaseCopy {
         let records = files::records::all(&conn, None).map_err(sqlite_error)?;
         let uses = files::uses(&conn, FileUseQuery::By(author), to_column(now.0));
         Ok((records, uses.map_err(sqlite_error)?))
+    }
+
+    /// Changes records of the profile in the copy only. A schema without records stays as it is. Blocks.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    pub fn change_records(&self, changes: &RecordChanges) -> Result<(), StoreError> {
+        let conn = connection::writer(&self.path).map_err(sqlite_error)?;
+        let schema = migrations::check(migrations::header(&conn).map_err(sqlite_error)?)?;
+        if schema < SCHEMA_WITH_RECORDS {
+            return Ok(());
+        }
+        conn.execute_batch("PRAGMA journal_mode = MEMORY")
+            .map_err(sqlite_error)?;
+        records::change(&conn, None, changes).map_err(sqlite_error)
     }
 
     /// The copy, from its start, and its length.

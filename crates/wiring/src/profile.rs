@@ -2,6 +2,7 @@
 
 mod files;
 mod loss;
+mod quotas;
 mod scratch;
 mod staged;
 mod stored_files;
@@ -23,7 +24,9 @@ use kukuri_application::{
         BackupGroup, Clock as _, EventStore, FileIndex as _, FileRecord, SecretBytes, SecretName,
         SecretVault, StoreError, TopicBook, VaultError,
     },
-    profile::{FileCensus, ProfileFiles, ProfileState, SavedKeys, Snapshot, StagedDatabase},
+    profile::{
+        FileCensus, ProfileFiles, ProfileState, QUOTAS, Quotas, SavedKeys, Snapshot, StagedDatabase,
+    },
     protocol::membership::Me,
     views::{BackupView, Step},
 };
@@ -110,6 +113,10 @@ impl ProfileFiles for Place {
         recorded.map_err(|error| crate::user_file::not_written(self.home.folder(), &error))
     }
 
+    fn adopt_quotas(&self, quotas: &Quotas) -> Result<(), Failure> {
+        quotas::adopt(&self.home, quotas)
+    }
+
     fn saved_keys(&self) -> Option<SavedKeys> {
         self.home.saved_keys()
     }
@@ -121,9 +128,15 @@ impl ProfileFiles for Place {
         progress: &Progress,
     ) -> Result<Snapshot, Failure> {
         self.home.check_links()?;
+        // A mistake that was made in the configuration while the node runs must not stop its backups.
+        let quotas = quotas::read(&self.home).inspect_err(|failure| {
+            tracing::warn!(why = %failure.in_one_line(), "the backup lacks the quotas");
+        });
+        let quotas = quotas.ok().filter(|quotas| !quotas.is_empty());
         let copy = || {
             let go_on = |done, total| progress.report(Step::Copying, done, total).is_ok();
             let (copy, secrets) = DatabaseCopy::make(&self.home.database(), key, &go_on)?;
+            copy.change_records(&[QUOTAS.change_to(quotas.as_ref())].into())?;
             let (files, own_uses) = copy.files(author, SystemClock::start().now().unix)?;
             let (file, bytes) = copy.open().map_err(store_error)?;
             let group = |(group, secrets)| BackupGroup { group, secrets };

@@ -49,6 +49,29 @@ fn fingerprint(home: &Home) -> Value {
 
 #[test]
 #[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_quotas_that_the_user_has_set_survive_a_restore() {
+    const FILES: &str = "storage.files_bytes_max";
+    const TOPIC: &str = "storage.topic_bytes_max";
+    let quotas = |home: &Home| [FILES, TOPIC].map(|key| says(home, &["config", "get", key]).out);
+    let mika = Home::new();
+    says(&mika, &["topic", "create", "family"]).check(0, &[]);
+    says(&mika, &["config", "set", FILES, "20 GB", TOPIC, "0"]).check(0, &[]);
+    let file = back_up(&mika, &[]);
+    let new = Home::new();
+    says(&new, &["config", "set", TOPIC, "2 GB"]).check(0, &[]);
+    restore(&new, &file, &["--lost", "none"]).check(0, &[]);
+    assert_eq!(quotas(&new), ["20 GB", "2 GB"]);
+
+    // The next backup has the quotas of its own time, and not those that came with the database.
+    says(&new, &["config", "unset", FILES, TOPIC]).check(0, &[]);
+    let file = back_up(&new, &[]);
+    let third = Home::new();
+    restore(&third, &file, &["--lost", "none"]).check(0, &[]);
+    assert_eq!(quotas(&third), ["", ""]);
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
 fn slow_a_lost_machine_comes_back_and_its_keys_are_shut_out() {
     let mika = Home::new();
     says(&mika, &["identity", "name", "mika"]).check(0, &[]);

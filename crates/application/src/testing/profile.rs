@@ -478,6 +478,11 @@ impl ProfileFiles for FakeProfile {
         lock(&self.folder).last_backup = Some(backup.clone());
     }
 
+    /// A fake has no configuration file, and so its snapshots have no quotas.
+    fn adopt_quotas(&self, _: &crate::profile::Quotas) -> Result<(), Failure> {
+        Ok(())
+    }
+
     fn record_saved_keys(&self, saved: &SavedKeys) -> Result<(), Failure> {
         lock(&self.folder).saved_keys = Some(saved.clone());
         Ok(())

@@ -15,18 +15,26 @@ use std::{
 
 use async_trait::async_trait;
 use kukuri_domain::{AuthorId, DeviceId, FileId, PeerId, TopicId};
+use kukuri_protocol::json::record_key;
 use kukuri_protocol::membership::Me;
 use serde::{Deserialize, Serialize};
 
 use crate::{
     catalogue::failure::Failure,
     ports::{
-        BackupGroup, EventStore, FileRecord, FileUse, FileUseQuery, SecretBytes, SecretVault,
-        TopicBook, UsedBy,
+        BackupGroup, EventStore, FileRecord, FileUse, FileUseQuery, RecordKey, SecretBytes,
+        SecretVault, TopicBook, UsedBy,
     },
     use_cases::{keys::ProfileKeys, operations::Progress},
     views::BackupView,
 };
+
+/// The quotas that the user has set: the keys of the configuration, each with its value as text.
+pub type Quotas = std::collections::BTreeMap<String, String>;
+
+/// The record in which a [snapshot](ProfileFiles::snapshot) has them. Without it the defaults hold, which remove
+/// nothing of private topics.
+pub const QUOTAS: RecordKey<Quotas> = record_key("backup/quotas").expendable();
 
 /// The folder of a profile, whose node may or may not run. Whoever changes it holds its lock.
 #[async_trait]
@@ -84,6 +92,12 @@ pub trait ProfileFiles: Send + Sync {
     /// # Errors
     /// If the folder cannot be written.
     fn record_saved_keys(&self, saved: &SavedKeys) -> Result<(), Failure>;
+
+    /// Sets those of a backup's quotas that the profile's configuration does not set yet.
+    ///
+    /// # Errors
+    /// If the configuration cannot be read or written.
+    fn adopt_quotas(&self, quotas: &Quotas) -> Result<(), Failure>;
 
     /// Which keys the last backup holds, as recorded. `None` if no backup was made, or only by an older version.
     fn saved_keys(&self) -> Option<SavedKeys>;

@@ -35,7 +35,7 @@ use crate::{
         devices::{Reports, device_names, record_lost},
         keys::{import_identity, of_setup, random_secret},
         operations::Progress,
-        profile::{FileCensus, ProfileFiles, SavedKeys, StagedDatabase, StagedFiles},
+        profile::{FileCensus, ProfileFiles, QUOTAS, SavedKeys, StagedDatabase, StagedFiles},
     },
     views::{
         AuthorView, BackupView, EarlierDeviceView, FileTotal, Loss, OpenedBackupView, RestoredView,
@@ -426,6 +426,12 @@ impl Restore {
         }
         restored.topics.sort();
         restored.closed.sort();
+        // The defaults remove nothing of private topics, so a configuration that cannot be written stops no restore.
+        if let Some(quotas) = self.book.record(QUOTAS).await?
+            && let Err(failure) = self.profile.adopt_quotas(&quotas)
+        {
+            tracing::warn!(why = %failure.in_one_line(), "failed to set the quotas of the backup");
+        }
         self.store.close().await?;
         // Record that no key is backed up, because the passphrase of this backup may be lost or stolen.
         self.profile.record_saved_keys(&SavedKeys::default())?;
