@@ -486,7 +486,7 @@ impl Engine {
                     last_own_at,
                     local_entries: self.inner.local.clone(),
                     attempts: self.attempts(),
-                    reserve: self.reserve().filter(|_| group_link.is_none()).cloned(),
+                    reserve: self.reserve().cloned(),
                     group: group_link,
                     keeper,
                 },

@@ -13,7 +13,7 @@ use kukuri_ports::{
     Clock, StoreError,
     meters::{TimeMeter, Times},
 };
-use rusqlite::{Connection, Row};
+use rusqlite::{Connection, Row, TransactionBehavior};
 use tokio::{sync::oneshot, task::spawn_blocking};
 
 use crate::{
@@ -22,6 +22,7 @@ use crate::{
     connection,
     convert::{number, to_column},
     error::{file_error, sqlite_error},
+    groups,
     limits::TopicLimits,
     migrations,
     names::NamesFile,
@@ -40,6 +41,8 @@ pub struct OpenOptions {
     /// About how many bytes each topic may take, [`u64::MAX`] for no ceiling. With `None` horizons
     /// stay where they are.
     pub topic_bytes_max: Option<u64>,
+    /// Whether that ceiling holds only for public topics, so that private ones keep all their events.
+    pub exempts_private: bool,
     /// The writer begins without overwriting what it frees, so erased text may stay. Only to measure what that costs.
     pub skips_overwriting: bool,
 }
@@ -57,6 +60,8 @@ pub struct Database {
     pub(crate) names_file: OnceLock<NamesFile>,
     /// `None` for no ceiling.
     pub(crate) topic_bytes_max: Option<u64>,
+    /// Whether private topics have no ceiling.
+    pub(crate) exempts_private: bool,
     pub(crate) record_lock: tokio::sync::Mutex<()>,
     /// The writer counts it up. A database that is open for reading only has none.
     pub(crate) revision: Option<Arc<AtomicU64>>,
@@ -90,7 +95,7 @@ impl Database {
         clock: Arc<dyn Clock>,
     ) -> Result<Self, StoreError> {
         if options.read_only {
-            Self::open_read_only(path, options.topic_bytes_max, clock).await
+            Self::open_read_only(path, options, clock).await
         } else {
             Self::open_writable(path, options, clock).await
         }
@@ -108,7 +113,7 @@ impl Database {
         let file = path.to_owned();
         let known = sets.clone();
         let prepared = spawn_blocking(move || {
-            let conn = prepared(&file, ceiling)?;
+            let conn = prepared(&file, options)?;
             if options.skips_overwriting {
                 conn.pragma_update(None, "secure_delete", false)
                     .map_err(sqlite_error)?;
@@ -131,6 +136,7 @@ impl Database {
             limits: limits.clone(),
             clock: clock.clone(),
             ceiling,
+            exempts_private: options.exempts_private,
             is_log_left,
             commits: commits.clone(),
             revision: revision.clone(),
@@ -145,6 +151,7 @@ impl Database {
             names_file: OnceLock::new(),
             record_lock: tokio::sync::Mutex::default(),
             topic_bytes_max: shown(ceiling),
+            exempts_private: options.exempts_private,
             revision: Some(revision),
             readers: Readers::new(path, true, &[]),
             commits,
@@ -155,7 +162,7 @@ impl Database {
 
     async fn open_read_only(
         path: &Path,
-        ceiling: Option<u64>,
+        options: OpenOptions,
         clock: Arc<dyn Clock>,
     ) -> Result<Self, StoreError> {
         connection::check_readable(path).map_err(file_error)?;
@@ -172,7 +179,8 @@ impl Database {
             sealer: OnceLock::new(),
             names_file: OnceLock::new(),
             record_lock: tokio::sync::Mutex::default(),
-            topic_bytes_max: shown(ceiling),
+            topic_bytes_max: shown(options.topic_bytes_max),
+            exempts_private: options.exempts_private,
             clock,
             revision: None,
             readers,
@@ -296,17 +304,19 @@ fn shown(ceiling: Option<u64>) -> Option<u64> {
 
 // A topic with more room than when its horizon moved gets back what others still have.
 const LET_BACK: [&str; 2] = [
-    "DELETE FROM spared WHERE topic IN (
-        SELECT topic FROM topic_totals WHERE horizon > 0 AND horizon_ceiling < ?1)",
+    "DELETE FROM spared WHERE topic = ?1",
     "UPDATE topic_totals SET horizon = 0, counted_until = 0, swept_until = 0, spared_bytes = 0
-    WHERE horizon > 0 AND horizon_ceiling < ?1",
+    WHERE topic = ?1",
 ];
+
+/// The topics that have a horizon, and whether it was moved for a lower ceiling than `?1`.
+const MOVED: &str = "SELECT topic, horizon_ceiling < ?1 FROM topic_totals WHERE horizon > 0";
 
 const HORIZONS: &str =
     "SELECT totals.topic, totals.horizon FROM topic_totals totals WHERE totals.horizon > 0";
 
 /// The writer's connection, to a file with the known schema.
-fn prepared(path: &Path, ceiling: Option<u64>) -> Result<Connection, StoreError> {
+fn prepared(path: &Path, options: OpenOptions) -> Result<Connection, StoreError> {
     let mut conn = connection::writer(path).map_err(sqlite_error)?;
     let found = migrations::check(migrations::header(&conn).map_err(sqlite_error)?)?;
     if (1..migrations::known()).contains(&found) {
@@ -318,16 +328,22 @@ fn prepared(path: &Path, ceiling: Option<u64>) -> Result<Connection, StoreError>
     if found < migrations::known() {
         migrations::migrate(&mut conn)?;
     }
-    if let Some(ceiling) = ceiling {
-        let_back(&mut conn, ceiling).map_err(sqlite_error)?;
+    if let Some(ceiling) = options.topic_bytes_max {
+        let_back(&mut conn, ceiling, options.exempts_private).map_err(sqlite_error)?;
     }
     Ok(conn)
 }
 
-fn let_back(conn: &mut Connection, ceiling: u64) -> rusqlite::Result<()> {
-    let transaction = conn.transaction()?;
-    for statement in LET_BACK {
-        transaction.execute(statement, [to_column(ceiling)])?;
+fn let_back(conn: &mut Connection, ceiling: u64, exempts_private: bool) -> rusqlite::Result<()> {
+    // Take the write lock first, because a transaction that has read cannot wait for it.
+    let transaction = conn.transaction_with_behavior(TransactionBehavior::Immediate)?;
+    let read = |row: &Row<'_>| Ok((TopicId(row.get(0)?), row.get::<_, bool>(1)?));
+    for (topic, is_raised) in sql::rows(&transaction, MOVED, [to_column(ceiling)], read)? {
+        if is_raised || exempts_private && groups::holds_private_events(&transaction, topic)? {
+            for statement in LET_BACK {
+                transaction.execute(statement, [topic.0])?;
+            }
+        }
     }
     transaction.commit()
 }

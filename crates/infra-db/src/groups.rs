@@ -45,6 +45,12 @@ struct Kept {
     records: Records,
 }
 
+/// Whether a topic is private, or holds the events that were set aside from a private one.
+pub(crate) fn holds_private_events(conn: &Connection, topic: TopicId) -> rusqlite::Result<bool> {
+    let is_private = |id: TopicId| sql::first(conn, GROUP, [id.0], |_| Ok(()));
+    Ok(is_private(topic)?.is_some() || is_private(topic.aside())?.is_some())
+}
+
 impl Database {
     /// Takes the profile's database key, without which secrets of private topics can be neither read
     /// nor written. Everything else works without it. A second key changes nothing.

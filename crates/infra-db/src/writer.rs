@@ -474,6 +474,8 @@ pub(crate) struct Setup {
     pub(crate) clock: Arc<dyn Clock>,
     /// About how many bytes a topic may take; `None` where horizons are to stay.
     pub(crate) ceiling: Option<u64>,
+    /// Whether private topics have no ceiling.
+    pub(crate) exempts_private: bool,
     /// Whether an earlier process left its log behind.
     pub(crate) is_log_left: bool,
     /// Takes the time of each group.
@@ -605,7 +607,7 @@ impl Writer {
             unindexed: 0,
             splitting: None,
             clock: setup.clock,
-            retention: Retention::new(setup.ceiling),
+            retention: Retention::new(setup.ceiling, setup.exempts_private),
             shows_secrets: setup.is_log_left,
         }
     }

@@ -275,8 +275,8 @@ fn not_fetched(file: &FileView, state: FileState) -> Failure {
             ),
         )
         .hint(
-            "make room on the disk, or raise storage.files_bytes_max; then try again",
-            "ディスクに空きを作るか storage.files_bytes_max を大きくして、もう一度実行してください",
+            "make room on the disk, or raise storage.files_bytes_max if you have set it; then try again",
+            "ディスクに空きを作るか、storage.files_bytes_max を設定していれば大きくして、もう一度実行してください",
         ),
         FileState::NotStored => Failure::new(
             Code::Database,

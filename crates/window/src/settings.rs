@@ -171,8 +171,10 @@ pub struct SettingsView {
     pub files_fetch: FetchSetting,
     /// Whether small files are fetched because their author asks for it.
     pub files_carry: bool,
-    /// The bytes that files may take; 0 for no ceiling.
+    /// The bytes that files may take; 0 for no ceiling, and while none is set.
     pub files_bytes_max: u64,
+    /// Whether the user has set no quota for files, so that those of private topics stay.
+    pub files_quota_is_default: bool,
     /// The origin of the app's host; empty without one.
     pub app_url: String,
     /// Keys that the environment or the command line sets, above the file.
@@ -217,6 +219,8 @@ pub struct SettingsChange {
     files_fetch: Option<FetchSetting>,
     files_carry: Option<bool>,
     files_bytes_max: Option<u64>,
+    /// `true` removes the quota that the user has set.
+    files_quota_is_default: Option<bool>,
     /// Empty for none.
     pub app_url: Option<String>,
 }
@@ -257,6 +261,7 @@ pub fn view(
         files_fetch: FetchSetting::of(settings.files.fetch),
         files_carry: settings.files.carry,
         files_bytes_max: settings.files.bytes_max.unwrap_or(0),
+        files_quota_is_default: settings.files.cache_bytes_max.is_some(),
         app_url: app_url.unwrap_or_default(),
         fixed: fixed_keys(flags),
         needs_restart: running.is_some_and(|running| *running != settings),
@@ -312,6 +317,10 @@ pub fn change(
     let fetch = change.files_fetch.map(FetchSetting::code);
     // TOML has no greater number.
     let bytes = |bytes| value(i64::try_from(bytes).unwrap_or(i64::MAX));
+    let quota = match change.files_quota_is_default {
+        Some(true) => Some(Item::None),
+        _ => change.files_bytes_max.map(bytes),
+    };
     let keys: [(&str, Option<Item>); 10] = [
         ("network.mode", mode.map(value)),
         ("discovery.dht.enabled", change.dht.map(value)),
@@ -324,7 +333,7 @@ pub fn change(
         ("network.peers", change.peers.map(list)),
         ("files.fetch", fetch.map(value)),
         ("files.carry", change.files_carry.map(value)),
-        ("storage.files_bytes_max", change.files_bytes_max.map(bytes)),
+        ("storage.files_bytes_max", quota),
         ("web.app_url", change.app_url.as_deref().map(host_address)),
     ];
     let keys = keys

@@ -176,6 +176,7 @@ fn host_name() -> Option<String> {
 fn options(settings: &Settings) -> OpenOptions {
     OpenOptions {
         topic_bytes_max: Some(settings.storage.topic_bytes_max.unwrap_or(u64::MAX)),
+        exempts_private: settings.storage.exempts_private,
         ..OpenOptions::default()
     }
 }

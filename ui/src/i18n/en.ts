@@ -438,7 +438,7 @@ export const en = {
   limits: limitsEn,
   stalled: {
     disk_full: "The disk is full: new messages cannot arrive",
-    disk_low: "The disk is nearly full: public topics get no new messages",
+    disk_low: "The disk is nearly full: this topic gets no new messages",
     read_only: "kukuri cannot save anything: new messages cannot arrive",
     database: "kukuri’s storage has failed: new messages cannot arrive",
   },

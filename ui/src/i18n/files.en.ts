@@ -158,17 +158,24 @@ export const filesEn = {
       public: (size: string) => `Others in public topics: ${size}`,
       preview: (size: string) => `Previews: ${size}`,
     },
+    pausedSign: "Automatic downloads have stopped, because the disk is getting full.",
+    paused:
+      "More files would exceed the room that is left free on the disk, so kukuri downloads only those that you ask for. It goes on by itself when you make room on the disk, or block large files that you do not need.",
     nearlyFullSign: (size: string, ceiling: string) =>
       `Files take ${size} of ${ceiling}. See what you can do.`,
     nearlyFull:
-      "Files are near the storage limit. At the limit, kukuri removes other people’s files from this device, also those of private topics. Raise the limit below, make a backup with everybody’s files, or block large files that you do not need.",
+      "Files are near the storage limit. At the limit, kukuri removes other people’s files from this device, also those of private topics. Raise the limit below, set it to Automatic, or block large files that you do not need.",
     lastCopies: (size: string) =>
       `${size} are from people who are no longer in their topic, and may be the last copies. What passes half of the limit is removed. Raise the limit, or switch automatic backups on.`,
     nearlyFullOnNode:
-      "Files are near the storage limit. At the limit, your computer removes other people’s files, also those of private topics. There, raise storage.files_bytes_max or run kukuri backup with --all-files. Or block large files that you do not need.",
+      "Files are near the storage limit. At the limit, your computer removes other people’s files, also those of private topics. There, raise or unset storage.files_bytes_max. Or block large files that you do not need.",
     onlyHere: (n: number) => `No other device is known to have ${files(n)} of yours.`,
     ceiling: "Storage limit",
+    automatic: "Automatic",
+    automaticHelp:
+      "Files of private topics always stay. Automatic downloads stop when files would exceed the room that is left free. Other people’s files of public topics may take 5 GB.",
     noCeiling: "None",
+    noCeilingHelp: "Nothing is removed to make room. Files may fill the disk until 1 GB is left.",
     ceilingHelp:
       "At the limit, previews go first, then other people’s files of public topics, and last those of private topics. Your own and kept files always stay.",
     fetch: "Download automatically",

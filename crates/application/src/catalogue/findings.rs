@@ -165,6 +165,11 @@ pub enum Finding {
         /// The size of the files whose author has no device left in the topic.
         last: String,
     },
+    /// Automatic downloads wait, because the files would exceed the room that is left free on the disk.
+    DownloadsPaused {
+        /// The space that all files take.
+        size: String,
+    },
     /// The disk has too little room to fetch files.
     FilesDiskLow {
         /// The space that all files take.

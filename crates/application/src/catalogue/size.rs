@@ -4,7 +4,7 @@
 
 /// Formats a size as "640 kB", "1.2 MB" or "1 GB". A part of a kB counts as a whole one.
 ///
-/// From 4 GB on, only whole gigabytes are shown. The default quota of 5 GiB then reads "5 GB", and so do the files that
+/// From 4 GB on, only whole gigabytes are shown. A quota of 5 GiB then reads "5 GB", and so do the files that
 /// fill it.
 pub fn size_text(bytes: u64) -> String {
     const KB: u64 = 1_000;

@@ -110,7 +110,7 @@ pub(super) struct Setup {
     pub(super) last_own_at: u64,
     pub(super) local_entries: Arc<LocalEntries>,
     pub(super) attempts: Arc<AttemptMeter>,
-    /// With less free disk space than this, the topic stores no events of other people.
+    /// With less free disk space than this, a public or very large topic stores no events of other people.
     pub(super) reserve: Option<DiskReserve>,
     /// The link to the membership, in a private topic.
     pub(super) group: Option<GroupLink>,
@@ -788,6 +788,7 @@ impl Actor {
                 let own = self.ports.identity.author();
                 let is_of_others = events.iter().any(|event| event.author() != own);
                 let reserve = self.reserve.clone().filter(|_| is_of_others);
+                let is_private = self.group.is_some();
                 let after = self.after_commit(commit, &events);
                 let revision = self.ports.book.revision();
                 let own_writes = match origin {
@@ -796,7 +797,9 @@ impl Actor {
                 };
                 let committing = async move {
                     if let Some(reserve) = reserve
-                        && reserve.check(0).await.is_err()
+                        && reserve
+                            .refuses_events(store.as_ref(), topic, is_private, own)
+                            .await
                     {
                         let events = events.len();
                         return Done::BelowReserve { commit, events };

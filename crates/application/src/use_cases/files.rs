@@ -16,8 +16,8 @@
 //! 5. The other side answers (`serving`), within its limits (`slots`).
 //! 6. Members tell each other which files they have (`holders`). Such a claim counts as unconfirmed unless the member
 //!    renews it (`claims`).
-//! 7. When the quota for files (the *ceiling*) is reached, `room` evicts files in the order that `inventory` gives.
-//!    Files of private topics are first saved to the automatic backup (`backed_up`).
+//! 7. At a limit, `room` evicts files in the order that `inventory` gives. Only a quota that the user has set (the
+//!    *ceiling*) evicts files of private topics, and they are first saved to the automatic backup (`backed_up`).
 //!
 //! `photos` handles profile photos and the photos of topics. `small_copies` makes scaled-down pictures that fit into an
 //! event, so that they reach offline members through Nostr relays. `requests` and `views` answer the front ends. This
@@ -114,7 +114,11 @@ pub struct FileServices {
 impl FileServices {
     /// Returns the check that keeps the configured amount of disk space free.
     pub(crate) fn reserve(&self) -> DiskReserve {
-        DiskReserve::new(self.store.clone(), self.settings.disk_free_min)
+        DiskReserve::new(
+            self.store.clone(),
+            self.settings.disk_free_min,
+            self.settings.low_disk_topic_bytes_max,
+        )
     }
 }
 

@@ -280,7 +280,7 @@ pub struct FileUsage {
     pub public_bytes: u64,
     /// Of those, the previews.
     pub preview_bytes: u64,
-    /// The most that they may take; `None` for no ceiling.
+    /// The quota that the user has set for them; `None` without one.
     pub ceiling_bytes: Option<u64>,
     /// The number of the user's files that no other device is known to have.
     pub only_here: u64,
@@ -296,6 +296,9 @@ pub struct FileUsage {
     /// they come near that half and `is_nearly_full` is set too.
     #[serde(default)]
     pub has_last_copies_at_risk: bool,
+    /// Whether automatic downloads wait, because the files would exceed the room that is left free on the disk.
+    #[serde(default)]
+    pub is_paused: bool,
 }
 
 /// The files of a topic that a sync has not transferred.
@@ -385,10 +388,13 @@ pub struct TopicPhoto {
 }
 
 impl FileUsage {
-    /// The warning for files that are near their ceiling; `None` while they have room.
+    /// The warning for files that are near their ceiling, or have their share of the disk; `None` while they have room.
     pub fn warning(&self) -> Option<Finding> {
-        let most = size_text(self.ceiling_bytes.filter(|_| self.is_nearly_full)?);
         let size = size_text(self.bytes);
+        if self.is_paused {
+            return Some(Finding::DownloadsPaused { size });
+        }
+        let most = size_text(self.ceiling_bytes.filter(|_| self.is_nearly_full)?);
         if self.has_last_copies_at_risk {
             let last = size_text(self.last_copy_bytes);
             return Some(Finding::LastCopiesAtRisk { size, most, last });

@@ -2,6 +2,7 @@
 
 mod access;
 mod circles;
+mod default_room;
 mod forwarding;
 mod holders;
 mod keeping;

@@ -18,7 +18,31 @@ async fn trouble(device: &Device, topic: TopicName) -> Option<StoreTrouble> {
 }
 
 #[tokio::test(start_paused = true)]
-async fn below_the_reserve_only_others_in_public_topics_wait() {
+async fn below_the_reserve_a_very_large_private_topic_takes_nothing_from_others() {
+    let settings = FileSettings {
+        disk_free_min: MIB as u64,
+        low_disk_topic_bytes_max: 25_000,
+        ..asked()
+    };
+    let world = World::default();
+    let [ann, bob] = world.family(settings).await;
+    bob.files().set_room(Some(MIB as u64 - 1));
+    let long = "x".repeat(30_000);
+    for (device, text) in [(&ann, long.as_str()), (&ann, "more"), (&bob, "mine")] {
+        device.client.post(home(), text).await.expect("posted");
+        settle().await;
+    }
+    assert_eq!(texts(&bob, home()).await, [long.as_str(), "mine"]);
+    assert_eq!(trouble(&bob, home()).await, Some(StoreTrouble::DiskLow));
+
+    bob.files().set_room(Some(MIB as u64));
+    sleep(40 * SECOND).await;
+    assert_eq!(texts(&bob, home()).await, [long.as_str(), "more", "mine"]);
+    assert_eq!(trouble(&bob, home()).await, None);
+}
+
+#[tokio::test(start_paused = true)]
+async fn below_the_reserve_others_wait_in_public_topics_but_not_in_a_small_private_one() {
     let settings = FileSettings {
         disk_free_min: MIB as u64,
         ..asked()

@@ -520,8 +520,8 @@ const WATCH_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const HISTORY_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "kukuri keeps all writes for at least 30 days.",
-        "kukuri はすべての書き込みを少なくとも 30 日間残す。",
+        "kukuri keeps all writes for at least 30 days. To read one back: kukuri kv get TOPIC KEY --revision REVISION",
+        "kukuri はすべての書き込みを少なくとも 30 日間残す。読み出すには: kukuri kv get TOPIC KEY --revision REVISION",
     ),
     Examples(&[
         "kukuri topic join lobby",

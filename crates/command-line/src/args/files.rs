@@ -290,10 +290,10 @@ const GET_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const KEEP_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "When files reach storage.files_bytes_max, kukuri removes other people's files, those of public\n\
-         topics first, but never a kept one. If the file is not here, your node fetches it.",
-        "ファイルの合計が storage.files_bytes_max に達すると、ほかの人のファイルが公開トピックのものから消える。\n\
-         保持したファイルは消えない。このデバイスになければ、ノードが取得する。",
+        "kukuri never removes a kept file to make room, and your node fetches it if it is not here. Files of\n\
+         private topics stay anyway, unless you have set storage.files_bytes_max.",
+        "保持したファイルは、空きを作るために消されることがない。このデバイスになければ、ノードが取得する。\n\
+         非公開トピックのファイルは、storage.files_bytes_max を設定しない限り、保持しなくても残る。",
     ),
     Text(
         "Without a message, kukuri keeps all files that the topic has now, except those of muted people. For the files\n\

@@ -19,7 +19,7 @@ use crate::{
     database::Database,
     edits,
     expiry::{self, is_there},
-    inbox,
+    groups, inbox,
     posts::{self, View},
     sql,
     writer::Write,
@@ -291,9 +291,16 @@ impl Timeline for Database {
 
     async fn summary(&self, topic: TopicId, reader: AuthorId) -> Result<TopicSummary, StoreError> {
         let view = self.view(topic, reader);
-        let mut summary = self.read(move |conn| summary(conn, view)).await?;
-        summary.bytes_max = self.topic_bytes_max;
-        Ok(summary)
+        let ceiling = self.topic_bytes_max;
+        let exempts_private = self.exempts_private;
+        self.read(move |conn| {
+            let is_exempt = exempts_private && groups::holds_private_events(conn, topic)?;
+            Ok(TopicSummary {
+                bytes_max: ceiling.filter(|_| !is_exempt),
+                ..summary(conn, view)?
+            })
+        })
+        .await
     }
 }
 

@@ -5,7 +5,10 @@
 //! the commits, and each is one transaction. The file has the horizon before anything behind it goes, and
 //! the next start goes on from there. Must never touch a horizon before it knows who the user is.
 
-use std::{collections::VecDeque, time::Duration};
+use std::{
+    collections::{BTreeSet, VecDeque},
+    time::Duration,
+};
 
 use kukuri_domain::{AuthorId, TopicId, UnixMs};
 use kukuri_ports::{horizon_max, kept_bytes};
@@ -16,7 +19,7 @@ use super::{
     sizes::{self, size},
     sweep::{self, Sweep},
 };
-use crate::{convert::to_column, sql};
+use crate::{convert::to_column, groups, sql};
 
 /// Events that are removed in one transaction, for which a local post may have to wait.
 pub(super) const BATCH: u32 = 256;
@@ -56,6 +59,10 @@ pub(super) enum Outcome {
 /// The topics that have to be kept to the ceiling.
 pub(super) struct Retention {
     ceiling: u64,
+    /// Whether private topics have no ceiling.
+    exempts_private: bool,
+    /// The topics above the ceiling that have turned out to be exempt from it.
+    exempt: BTreeSet<TopicId>,
     user: Option<AuthorId>,
     work: Option<(TopicId, Step)>,
     /// Above the ceiling, or not swept up to the horizon.
@@ -71,9 +78,11 @@ const LEFT_TO_DO: &str = "
 
 impl Retention {
     /// `ceiling` is `None` where horizons are to stay as they are.
-    pub(super) fn new(ceiling: Option<u64>) -> Self {
+    pub(super) fn new(ceiling: Option<u64>, exempts_private: bool) -> Self {
         Self {
             ceiling: ceiling.unwrap_or(u64::MAX),
+            exempts_private,
+            exempt: BTreeSet::new(),
             user: None,
             work: None,
             due: VecDeque::new(),
@@ -119,6 +128,7 @@ impl Retention {
         self.wake(now);
         for (topic, bytes) in totals {
             if bytes > self.ceiling
+                && !self.exempt.contains(&topic)
                 && !self.due.contains(&topic)
                 && self.work.as_ref().is_none_or(|(begun, _)| *begun != topic)
                 && self.quiet.iter().all(|(quiet, _)| *quiet != topic)
@@ -178,11 +188,15 @@ impl Retention {
 
     /// Finishes with the present horizon before it looks for the next.
     fn look(
-        &self,
+        &mut self,
         conn: &Connection,
         topic: TopicId,
         user: AuthorId,
     ) -> rusqlite::Result<(Outcome, Option<Step>)> {
+        if self.exempts_private && groups::holds_private_events(conn, topic)? {
+            self.exempt.insert(topic);
+            return Ok((Outcome::Nothing, None));
+        }
         let totals = totals(conn, topic)?;
         let horizon = totals.horizon;
         if totals.counted_until < horizon {

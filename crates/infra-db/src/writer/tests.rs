@@ -41,6 +41,7 @@ fn setup(path: PathBuf, conn: Connection) -> Setup {
         limits: Arc::default(),
         clock,
         ceiling: None,
+        exempts_private: false,
         is_log_left: false,
         commits: Arc::default(),
         revision: Arc::default(),

@@ -4,9 +4,10 @@
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use kukuri_domain::{AuthorId, UnixMs, VerifiedEvent, event::Draft};
-use kukuri_infra_db::Database;
+use kukuri_infra_db::{Database, OpenOptions};
 use kukuri_ports::{
-    EventLog as _, EventStore as _, Identity as _, Origin, PreferenceStore as _, Timeline as _,
+    EventLog as _, EventStore as _, GroupChange, Identity as _, Origin, PreferenceStore as _,
+    SecretBytes, Timeline as _, TopicBook as _,
     testing::{clock::ManualClock, contract, deadline, eventually, vault::FakeIdentity},
 };
 use tokio::time::{Instant, sleep};
@@ -288,6 +289,49 @@ async fn a_higher_ceiling_lets_back_what_others_have() {
     let cut = UnixMs(NOW.0 + 1_000);
     let got = db.sync_summary(TOPIC, cut, UnixMs(0)).await.expect("a set");
     assert_eq!((got.count, got.since), (600, UnixMs(0)));
+}
+
+#[tokio::test]
+async fn the_default_ceiling_spares_private_topics_and_lets_back_what_they_dropped() {
+    let home = home();
+    let group = contract::founded(9, NOW).0;
+    let private = group.local_id();
+    let posts = posts(600);
+    let db = open_with(home.path(), CEILING).await;
+    db.unlock(&SecretBytes::new(crate::private_topics::KEY));
+    db.change_group(GroupChange::new(group))
+        .await
+        .expect("recorded");
+    db.commit(private, posts.clone(), Origin::Peer)
+        .await
+        .expect("stored");
+    let has_dropped = async || (db.count(private).await.expect("count") < 200).then_some(());
+    eventually("a ceiling that is set holds", has_dropped).await;
+    db.close().await.expect("close");
+
+    let options = OpenOptions {
+        topic_bytes_max: Some(CEILING),
+        exempts_private: true,
+        ..OpenOptions::default()
+    };
+    let clock = Arc::new(ManualClock::new(NOW));
+    let db = Database::open(&home.path().join("kukuri.db"), options, clock).await;
+    let db = db.expect("opens");
+    db.set_user(reader());
+    // The topics have their turns in this order.
+    for topic in [private, TOPIC] {
+        db.commit(topic, posts.clone(), Origin::Peer)
+            .await
+            .expect("stored");
+    }
+    settled(&db).await;
+    let summary = db.summary(private, reader()).await.expect("summary");
+    assert_eq!(
+        (summary.posts, summary.horizon, summary.bytes_max),
+        (600, UnixMs(0), None)
+    );
+    let public = db.summary(TOPIC, reader()).await.expect("summary");
+    assert_eq!(public.bytes_max, Some(CEILING));
 }
 
 #[tokio::test]

@@ -182,14 +182,14 @@ pub const KEYS: &[Key] = &[
     key(
         "storage.topic_bytes_max",
         Kind::Number,
-        "1073741824",
-        "about how many bytes each topic may take; beyond it kukuri removes the oldest events; 0 for no ceiling",
+        "",
+        "about how many bytes each topic may take; beyond it kukuri removes the oldest events, also in private topics; 0 for no ceiling; by default 1 GiB, for public topics only",
     ),
     key(
         "storage.files_bytes_max",
         Kind::Number,
-        "5368709120",
-        "how many bytes files and previews may take in all topics together; beyond it kukuri removes those of others that you looked at longest ago; 0 for no ceiling",
+        "",
+        "how many bytes files and previews may take in all topics together; beyond it kukuri removes those of others, also in private topics; 0 for no ceiling; by default private files stay, and automatic downloads leave as much room free as files take",
     ),
     key(
         "storage.disk_free_min",

@@ -236,6 +236,8 @@ impl Default for MailboxSettings {
 pub struct StorageSettings {
     /// `storage.topic_bytes_max`: about how many bytes a topic may take; `None`: no ceiling.
     pub topic_bytes_max: Option<u64>,
+    /// Whether that ceiling is the default, which holds only for public topics.
+    pub exempts_private: bool,
 }
 
 /// A million posts of ordinary length: more than most topics will ever hold, and a flood ends there.
@@ -245,6 +247,7 @@ impl Default for StorageSettings {
     fn default() -> Self {
         Self {
             topic_bytes_max: Some(TOPIC_BYTES_DEFAULT),
+            exempts_private: true,
         }
     }
 }
@@ -544,14 +547,18 @@ fn read_mailbox(r: &mut Reader) -> Result<MailboxSettings, ConfigError> {
 }
 
 fn read_storage(r: &mut Reader) -> Result<StorageSettings, ConfigError> {
-    let default = StorageSettings::default().topic_bytes_max;
+    let Some(bytes) = r.quota("storage.topic_bytes_max", TOPIC_BYTES_LEAST)? else {
+        return Ok(StorageSettings::default());
+    };
     Ok(StorageSettings {
-        topic_bytes_max: r.ceiling("storage.topic_bytes_max", default, TOPIC_BYTES_LEAST)?,
+        topic_bytes_max: (bytes > 0).then_some(bytes),
+        exempts_private: false,
     })
 }
 
 fn read_files(r: &mut Reader) -> Result<FileSettings, ConfigError> {
     let default = FileSettings::default();
+    let quota = r.quota("storage.files_bytes_max", FILES_BYTES_LEAST)?;
     let fetch = [
         ("auto", Fetch::Auto),
         ("private", Fetch::Private),
@@ -574,14 +581,12 @@ fn read_files(r: &mut Reader) -> Result<FileSettings, ConfigError> {
             default.public_relay_bytes_max,
             FILES_BYTES_LEAST,
         )?,
-        bytes_max: r.ceiling(
-            "storage.files_bytes_max",
-            default.bytes_max,
-            FILES_BYTES_LEAST,
-        )?,
+        bytes_max: quota.filter(|bytes| *bytes > 0),
+        cache_bytes_max: default.cache_bytes_max.filter(|_| quota.is_none()),
         disk_free_min: r
             .size("storage.disk_free_min", 0)?
             .unwrap_or(default.disk_free_min),
+        ..default
     })
 }
 
@@ -875,6 +880,19 @@ impl Reader {
             );
             wrong(key, &value, problem)
         })
+    }
+
+    /// A size that has no default value. An empty text sets nothing, as for other such keys.
+    fn quota(&mut self, key: &'static str, least: u64) -> Result<Option<u64>, ConfigError> {
+        if self
+            .values
+            .get(key)
+            .and_then(as_text)
+            .is_some_and(|text| text.is_empty())
+        {
+            self.take(key);
+        }
+        self.size(key, least)
     }
 
     /// A size, with zero for no ceiling.

@@ -66,6 +66,25 @@ fn a_ceiling_is_none_or_large_enough_to_be_of_use() {
     }
 }
 
+#[test]
+fn a_quota_that_is_set_covers_private_topics_even_at_the_default_size() {
+    let default = load_from("", &[], &[]).expect("valid");
+    assert!(default.storage.exempts_private);
+    assert_eq!(
+        (default.files.bytes_max, default.files.cache_bytes_max),
+        (None, Some(5 << 30))
+    );
+    assert!(
+        !typed("storage.topic_bytes_max", "'1 GiB'")
+            .storage
+            .exempts_private
+    );
+    assert_eq!(
+        typed("storage.files_bytes_max", "'5 GiB'").files.bytes_max,
+        Some(5 << 30)
+    );
+}
+
 /// The settings with this value, which must be the same from the file, a variable and a flag.
 fn typed(key: &str, toml: &str) -> Settings {
     let text = toml.trim_matches(['\'', '[', ']']);
@@ -146,7 +165,9 @@ fn the_keys_of_files_have_their_words_and_limits() {
         relay_bytes_max: None,
         public_relay_bytes_max: Some(8 << 20),
         bytes_max: None,
+        cache_bytes_max: None,
         disk_free_min: 0,
+        ..FileSettings::default()
     };
     assert_eq!(load_from(file, &[], &[]).expect("valid").files, expected);
     for (flag, part) in [

@@ -225,7 +225,7 @@ pub(crate) fn with_doubt(claim: String, unconfirmed_since: Option<UnixMs>) -> St
     )
 }
 
-/// The warning of `kukuri status` for files that are near their ceiling.
+/// The warning of `kukuri status` for files that are running out of room.
 pub fn files_warning(usage: &FileUsage) -> Option<String> {
     let finding = chosen(usage.warning()?.words());
     Some(say!(

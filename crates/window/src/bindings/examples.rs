@@ -998,6 +998,7 @@ fn settings() -> Vec<SettingsView> {
         files_fetch: FetchSetting::Auto,
         files_carry: true,
         files_bytes_max: 5 << 30,
+        files_quota_is_default: false,
         app_url: String::new(),
         fixed: vec!["a key".to_owned()],
         needs_restart: true,

@@ -299,7 +299,16 @@ fn the_settings_of_files_are_read_back() {
         profile.change(change).expect("it is changed");
         let desktop = OfDesktop::default();
         let shown = view(&profile.home, &[], &profile.window, None, desktop).expect("it is read");
+        assert!(!shown.files_quota_is_default);
         let shown = (shown.files_fetch, shown.files_carry, shown.files_bytes_max);
         assert_eq!(shown, wanted);
     }
+    let change = SettingsChange {
+        files_quota_is_default: Some(true),
+        ..SettingsChange::default()
+    };
+    profile.change(change).expect("it is changed");
+    let desktop = OfDesktop::default();
+    let shown = view(&profile.home, &[], &profile.window, None, desktop).expect("it is read");
+    assert!(shown.files_quota_is_default);
 }

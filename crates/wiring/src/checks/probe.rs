@@ -364,7 +364,7 @@ mod tests {
         );
         assert_eq!(
             (room.usage.ceiling_bytes, room.free_bytes_min),
-            (Some(5 << 30), 1 << 30)
+            (None, 1 << 30)
         );
     }
 

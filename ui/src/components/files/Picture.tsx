@@ -164,7 +164,7 @@ function State(props: PictureProps & { phase: Phase; have: number }) {
   if (phase === "fetching") return <Progress topic={topic} file={file} have={props.have} />;
   if (phase === "forgotten") return <Pill icon={<EyeOff {...ICON} />} words={t.why.forgotten} />;
   if (phase === "left") return <Pill icon={<ImageOff {...ICON} />} words={t.why.left} />;
-  if (isWaiting(phase)) {
+  if (isWaiting(phase) && phase !== "no_room") {
     const waitsForAuthor = phase === "nobody" && !isOwn;
     return (
       <>
@@ -191,7 +191,9 @@ function State(props: PictureProps & { phase: Phase; have: number }) {
         <Image {...ICON} />
         <span className="picture-words">{words}</span>
       </button>
-      {phase === "evicted" ? <span className="picture-remark">{t.why.evicted}</span> : null}
+      {phase === "evicted" || phase === "no_room" ? (
+        <span className="picture-remark">{t.why[phase]}</span>
+      ) : null}
       {phase === "offered" && !isOwn ? <ShowAlways topic={topic} author={author} /> : null}
     </>
   );

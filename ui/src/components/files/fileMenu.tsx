@@ -37,9 +37,12 @@ function item(key: string, label: string, Icon: LucideIcon, run: () => unknown):
 export function stepsOf(topic: string, file: FileView, { files: t }: Text): FileItem[] {
   const phase = phaseOf(file, availabilityOf(topic, file), leftTopic(topic) !== undefined);
   if (phase === "forgotten" || phase === "left") return [];
-  if (phase === "fetching" || isWaiting(phase)) {
-    return [item("stop", t.stop, X, () => stopFile(topic, file.id))];
+  const stop = item("stop", t.stop, X, () => stopFile(topic, file.id));
+  // A download that had no room when it began by itself may still come if the user asks.
+  if (phase === "no_room") {
+    return [item("fetch", t.fetch, ArrowDownToLine, () => fetchFile(topic, file.id)), stop];
   }
+  if (phase === "fetching" || isWaiting(phase)) return [stop];
   if (phase !== "here") {
     const label = isPicture(file) ? t.showPicture : t.fetch;
     return [item("fetch", label, ArrowDownToLine, () => fetchFile(topic, file.id))];

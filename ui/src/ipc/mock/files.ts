@@ -295,6 +295,7 @@ export function fileAnswers(world: World): Answers {
         is_nearly_full: ceiling > 0 && lasting >= 0.8 * ceiling,
         last_copy_bytes: 0,
         has_last_copies_at_risk: false,
+        is_paused: false,
         preview_bytes: 0,
         ceiling_bytes: ceiling || null,
         only_here: own.filter(({ file }) => stateOf(world, file.id).held_by === 0).length,

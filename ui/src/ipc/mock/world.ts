@@ -290,6 +290,7 @@ export function newWorld(scene: Scene, emit: World["emit"]): World {
       files_fetch: "auto",
       files_carry: true,
       files_bytes_max: 5e9,
+      files_quota_is_default: false,
       app_url: "",
       fixed: [],
       needs_restart: false,

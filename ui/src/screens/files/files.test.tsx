@@ -549,6 +549,27 @@ it("the settings show the room, and change what is fetched", async () => {
   await user.click(screen.getByRole("switch"));
   const changed = { files_bytes_max: 0, files_fetch: "asked", files_carry: false };
   expect(mock.world.settings).toMatchObject(changed);
+  await user.selectOptions(screen.getByLabelText("Storage limit"), "Automatic");
+  await screen.findByText(/Files of private topics always stay/);
+  expect(mock.world.settings.files_quota_is_default).toBe(true);
+});
+
+it("says that automatic downloads have stopped, and still offers a file that has no room", async () => {
+  const { user, mock } = await openAlbum();
+  const file = lastFiles(mock, FAMILY)[0]?.id ?? "";
+  const usage = await mock.transport.call("file.usage", {});
+  act(() => {
+    advance(mock.world, file, { state: "no_room", is_wanted: true, have: 0 });
+  });
+  const reason = await screen.findByText(/not enough space on this device/);
+  const shown = reason.closest<HTMLElement>("[data-file]") ?? document.body;
+  await user.click(within(shown).getAllByRole("button", { name: /^(Download|Show)/ })[0] ?? shown);
+  expect(argsOf(mock, "file.fetch")).toMatchObject([{ file }]);
+
+  answerWith(mock, { "file.usage": () => ({ ...usage, ceiling_bytes: null, is_paused: true }) });
+  await act(useRoom.getState().load);
+  await user.click(button(/^Automatic downloads have stopped/));
+  await screen.findByText(/downloads only those that you ask for/);
 });
 
 it("warns below the topics when files near the ceiling, and leads to what helps", async () => {
@@ -560,7 +581,7 @@ it("warns below the topics when files near the ceiling, and leads to what helps"
   advance(mock.world, lastFiles(mock, FAMILY)[0]?.id ?? "", { held_by: 3 });
   await user.click(await screen.findByRole("button", { name: /^Files take .* of 4.1\sMB/ }));
   await screen.findByText(/Others in private topics: [\d.]+\sMB/);
-  screen.getByText(/Raise the limit below, make a backup/);
+  screen.getByText(/Raise the limit below, set it to Automatic/);
   const usage = await mock.transport.call("file.usage", {});
   answerWith(mock, { "file.usage": () => ({ ...usage, has_last_copies_at_risk: true }) });
   await act(useRoom.getState().load);

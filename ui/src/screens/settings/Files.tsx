@@ -17,6 +17,8 @@ import { useSettings } from "../../stores/app/settings";
 import { Choice, Group, Restart, Switch, useIsFixed } from "./fields";
 
 const CEILINGS = [1, 2, 5, 10, 20, 50, 100].map((gigabytes) => gigabytes * 1e9);
+/** The choice that sets no quota, so that the files of private topics stay. */
+const AUTOMATIC = "auto";
 const PARTS = ["own", "kept", "private", "public", "preview"] as const;
 /** Forgotten files listed at first, and with each press. */
 const FORGOTTEN_PAGE = 50;
@@ -86,6 +88,7 @@ function Usage({ usage }: { usage: FileUsage }) {
         {PARTS.map((part) => t.parts[part](sizeOf(usage[`${part}_bytes`]))).join(text.between)}
       </p>
       {usage.only_here === 0 ? null : <p className="help">{t.onlyHere(usage.only_here)}</p>}
+      {usage.is_paused ? <Notice kind="warn">{t.paused}</Notice> : null}
       {usage.is_nearly_full ? (
         <Notice kind="warn">{ipc.isBrowser() ? t.nearlyFullOnNode : t.nearlyFull}</Notice>
       ) : null}
@@ -103,6 +106,12 @@ function Ceiling() {
   const { settings, change } = useSettings();
   const isFixed = useIsFixed("storage.files_bytes_max");
   const chosen = settings.files_bytes_max;
+  const isDefault = settings.files_quota_is_default;
+  const choose = (value: string) =>
+    value === AUTOMATIC
+      ? change({ files_quota_is_default: true })
+      : change({ files_quota_is_default: false, files_bytes_max: Number(value) });
+  const help = isDefault ? t.automaticHelp : chosen === 0 ? t.noCeilingHelp : t.ceilingHelp;
   // The configuration may hold any size.
   const sizes = [...new Set([...CEILINGS, chosen])].filter((size) => size > 0);
   return (
@@ -113,11 +122,12 @@ function Ceiling() {
       <select
         id={id}
         className="input text-size"
-        value={chosen}
+        value={isDefault ? AUTOMATIC : chosen}
         disabled={isFixed}
         aria-describedby={`${id}-help`}
-        onChange={(event) => void change({ files_bytes_max: Number(event.target.value) })}
+        onChange={(event) => void choose(event.target.value)}
       >
+        <option value={AUTOMATIC}>{t.automatic}</option>
         {sizes
           .sort((a, b) => a - b)
           .map((size) => (
@@ -128,7 +138,7 @@ function Ceiling() {
         <option value={0}>{t.noCeiling}</option>
       </select>
       <p id={`${id}-help`} className="help">
-        {isFixed ? text.fixedByEnvironment : t.ceilingHelp}
+        {isFixed ? text.fixedByEnvironment : help}
       </p>
     </div>
   );

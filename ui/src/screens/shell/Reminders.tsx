@@ -123,8 +123,8 @@ function KeyReminder() {
 function RoomReminder() {
   const t = useText().files.settings;
   const usage = useRoom((store) => store.usage);
-  if (usage === null || usage.ceiling_bytes === null) return null;
-  if (!usage.is_nearly_full && !usage.has_last_copies_at_risk) return null;
+  if (usage === null) return null;
+  if (!usage.is_paused && !usage.is_nearly_full && !usage.has_last_copies_at_risk) return null;
   return (
     <button
       type="button"
@@ -134,7 +134,9 @@ function RoomReminder() {
       }}
     >
       <HardDrive {...ICON} />
-      {t.nearlyFullSign(sizeOf(usage.bytes), sizeOf(usage.ceiling_bytes))}
+      {usage.ceiling_bytes === null
+        ? t.pausedSign
+        : t.nearlyFullSign(sizeOf(usage.bytes), sizeOf(usage.ceiling_bytes))}
     </button>
   );
 }

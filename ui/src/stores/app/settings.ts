@@ -37,6 +37,7 @@ export const DEFAULT_SETTINGS: SettingsView = {
   files_fetch: "auto",
   files_carry: true,
   files_bytes_max: 0,
+  files_quota_is_default: true,
   app_url: "",
   bootstrap: [],
   peers: [],

@@ -17,8 +17,8 @@ impl Cause {
                 "ディスクに空きがなく、何も保存できません"
             ),
             Cause::DiskLow => words!(
-                "the disk is nearly full, so kukuri stores no messages of others in public topics",
-                "ディスクの空きが少ないため、公開トピックのほかの人のメッセージを保存していません"
+                "the disk is nearly full, so kukuri stores no messages of others in public topics, or in large private ones",
+                "ディスクの空きが少ないため、公開トピックと大きな非公開トピックでは、ほかの人のメッセージを保存していません"
             ),
             Cause::ReadOnly => words!(
                 "a file of the profile cannot be written",

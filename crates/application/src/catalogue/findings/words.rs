@@ -221,7 +221,7 @@ impl Finding {
                 "{size}、開けます。全体を調べるには {secs} 秒以上かかります"
             ),
             Finding::FilesFit { size, most: None } => {
-                words!("{size}, without a limit", "{size}（上限なし）")
+                words!("{size}; no quota is set", "{size}（上限の設定なし）")
             }
             Finding::FilesFit {
                 size,
@@ -240,6 +240,10 @@ impl Finding {
             Finding::LastCopiesAtRisk { size, most, last } => words!(
                 "{size}, and the limit is {most}. {last} are from people who are no longer in their topic, and may be the last copies. What passes half of the limit is removed to make room: raise storage.files_bytes_max, or switch automatic backups on",
                 "{size}（上限 {most}）。そのうち {last} はもうトピックにいない人のファイルで、ほかに残っていないかもしれません。上限の半分を超える分は、空きを作るために削除されます。storage.files_bytes_max を増やすか、自動バックアップをオンにしてください"
+            ),
+            Finding::DownloadsPaused { size } => words!(
+                "{size}, and more would exceed the room that is left free on the disk. So kukuri downloads only the files that you ask for, until you make room on the disk",
+                "{size}。これ以上増えるとディスクの空きを上回るため、自動ダウンロードを止めています。自分で選んだファイルは取得できます。ディスクに空きを作ると再開します"
             ),
             Finding::FilesDiskLow { size, free, least } => words!(
                 "{size}; fetching waits, as the disk has {free} free and {least} must stay free: make room, or lower storage.disk_free_min",

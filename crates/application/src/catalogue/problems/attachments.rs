@@ -73,6 +73,9 @@ problems! {
             "there is no room in the quota of {ceiling} for files, and kukuri cannot free any more",
             "このデバイスでファイルに使える容量は {ceiling} で、これ以上は空けられません",
             remedy = AttachmentRemedy::RaiseFileCeiling;
+        DiskShareReached => DiskFull,
+            "automatic downloads wait, because files would exceed the room that is left free on the disk",
+            "ファイルの合計がディスクの空きを上回るため、自動ダウンロードを止めています";
         DiskNearlyFull { free: String, reserve: String } => DiskFull,
             "the disk has {free} free, and files must leave {reserve} for messages",
             "ディスクの空きは {free} で、そのうち {reserve} はメッセージのために残します",

@@ -367,10 +367,11 @@ async fn files_show_their_room_and_what_stops_fetching() {
     type Change = fn(&mut FileRoom);
     type Expected = Option<(CheckResult, &'static str)>;
     #[rustfmt::skip]
-    let table: [(Change, Expected); 7] = [
+    let table: [(Change, Expected); 8] = [
         (|r| r.usage.bytes = 0, None),
+        (|r| r.usage.is_paused = true, Some((Warn, "only the files that you ask for"))),
         (|_| {}, Some((Fine, "3.1 MB of at most 4.1 MB"))),
-        (|r| r.usage.ceiling_bytes = None, Some((Fine, "3.1 MB, without a limit"))),
+        (|r| r.usage.ceiling_bytes = None, Some((Fine, "3.1 MB; no quota is set"))),
         (|r| r.usage.is_nearly_full = true, Some((Warn, "2 MB are yours, 0 kB kept, 1 MB from others"))),
         (|r| r.usage.is_nearly_full = true, Some((Warn, "storage.files_bytes_max"))),
         (|r| r.free_bytes = Some(5 << 20), Some((Warn, "has 5.2 MB free and 1 GB must stay free"))),

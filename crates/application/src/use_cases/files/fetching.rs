@@ -146,7 +146,12 @@ impl Files {
         {
             return Ok(Outcome::Later(Availability::from(&record).state));
         }
+        // Keeping a file is asking for it, except that the node keeps profile and topic photos by itself.
+        let is_asked =
+            turn.priority == Priority::Asked || record.is_kept && named.by != UsedBy::Photo;
+        let need = Need::of_download(&record, !is_asked);
         self.library.check_room(&record).await?;
+        self.library.check_share(need)?;
 
         let members = self.directory.members(&topic).await;
         let candidates = members.candidates(named.author, &record.holders);
@@ -157,7 +162,7 @@ impl Files {
             files: self,
             topic: &topic,
             key,
-            is_own: record.is_own,
+            need,
             download: Download::new(key.file, record.pieces.clone(), candidates, seed, 0),
             // A file of one piece needs no list of hashes, so its outline is known already. Otherwise this is `None`.
             outline: Outline::verify(key.file, Vec::new()),
@@ -289,7 +294,7 @@ struct Attempt<'a> {
     files: &'a Files,
     topic: &'a TopicHandle,
     key: FileKey,
-    is_own: bool,
+    need: Need,
     download: Download,
     outline: Option<Outline>,
     /// The outstanding requests, each with its member and that member's generation when it was sent.
@@ -415,8 +420,7 @@ impl Attempt<'_> {
     async fn write(&mut self, index: u32, bytes: Vec<u8>) -> Result<(), Failure> {
         let library = &self.files.library;
         if self.reservation.is_none() {
-            let need = Need::of(self.key, self.key.file.size(), self.is_own);
-            self.reservation = Some(library.reserve(need).await?);
+            self.reservation = Some(library.reserve(self.need).await?);
         }
         Ok(library.store.write_piece(self.key, index, bytes).await?)
     }

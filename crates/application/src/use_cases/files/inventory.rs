@@ -5,13 +5,16 @@
 //!
 //! A *last copy* is a file of a private topic whose author can no longer send it again, so it may be lost once it is
 //! evicted. Last copies must not be offered while they take no more than half of the ceiling.
+//!
+//! While the user has set no quota, only *expendable* files go: other people's in public topics, those of overwritten
+//! values except each key's last, and those that no event refers to, as when their author was shut out.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{FileId, TopicId, UnixMs};
 use kukuri_protocol::safeguard::Safeguard;
 
-use super::{FileServices, authors::Authors, policy::DAY_MS};
+use super::{FileServices, FileSettings, authors::Authors, policy::DAY_MS};
 use crate::{
     Failure,
     ports::{EventStore, FileKey, FileRecord, FileStatus, FileUse, FileUseQuery, TopicBook},
@@ -31,6 +34,10 @@ pub(super) struct Inventory {
     private: BTreeSet<TopicId>,
     /// The files that only overwritten key-value entries refer to.
     overwritten: BTreeSet<FileKey>,
+    /// The files of the value that each key had last before its current one, or before its deletion.
+    last_values: BTreeSet<FileKey>,
+    /// The files that an event refers to. The others belong to posts that have ended, or whose author is shut out.
+    named: BTreeSet<FileKey>,
     /// The private files whose authors can no longer send them again.
     last_copies: BTreeSet<FileKey>,
     /// The files that belong in a backup, because at least one event that refers to them is not a disappearing message.
@@ -59,6 +66,8 @@ pub(super) enum Rank {
 pub(super) struct Item<'a> {
     pub(super) records: Vec<&'a FileRecord>,
     pub(super) rank: Rank,
+    /// Whether it belongs to the cache, and so may be evicted although the user has set no quota.
+    pub(super) is_expendable: bool,
 }
 
 impl Item<'_> {
@@ -81,12 +90,20 @@ pub async fn measure(
     let inventory = Inventory::read(index, book, &Authors::default(), preview_bytes).await?;
     let wanted = inventory.records.iter();
     let wanted = wanted.filter(|record| record.status == FileStatus::Wanted);
+    let free_bytes = files.store.free_bytes().await;
     Ok(FileRoom {
-        usage: inventory.usage(files.settings.bytes_max),
+        usage: inventory.usage(&files.settings, free_bytes),
         wanted_bytes: wanted.map(|it| it.key.file.size()).max().unwrap_or(0),
-        free_bytes: files.store.free_bytes().await,
+        free_bytes,
         free_bytes_min: files.settings.disk_free_min,
     })
+}
+
+/// Returns how many bytes of files must go so that `used` bytes do not exceed the room that is left free.
+///
+/// `coming` of them are not on the disk yet. Each byte that goes also adds to the `free` room, so it counts twice.
+pub(super) fn excess_over_share(used: u64, coming: u64, free: u64) -> u64 {
+    (used + coming).saturating_sub(free).div_ceil(2)
 }
 
 /// The private topics of a profile, joined or left.
@@ -141,8 +158,11 @@ impl Inventory {
         let private = private_topics(book).await?;
         let lasting = uses.iter().filter(|named| !named.is_disappearing);
         let lasting = BTreeSet::from_iter(lasting.map(|named| named.key.file));
+        let last_values = uses.iter().filter(|named| named.is_last_overwritten);
         Ok(Self {
             records,
+            last_values: last_values.map(|named| named.key).collect(),
+            named: uses.iter().map(|named| named.key).collect(),
             lasting,
             last_copies: find_last_copies(book, authors, &private, &uses).await?,
             private,
@@ -155,8 +175,20 @@ impl Inventory {
         self.private.contains(&topic)
     }
 
+    /// The disk space that all files and previews take.
+    pub(super) fn bytes(&self) -> u64 {
+        self.preview_bytes + self.items().iter().map(Item::bytes).sum::<u64>()
+    }
+
+    /// The part of that which previews and expendable files take.
+    pub(super) fn cache_bytes(&self) -> u64 {
+        let expendable = self.items().into_iter().filter(|item| item.is_expendable);
+        self.preview_bytes + expendable.map(|item| item.bytes()).sum::<u64>()
+    }
+
     /// Adds up the disk space by kind of file, and decides whether the user must be warned that it is running out.
-    pub(super) fn usage(&self, ceiling_bytes: Option<u64>) -> FileUsage {
+    pub(super) fn usage(&self, settings: &FileSettings, free_bytes: Option<u64>) -> FileUsage {
+        let ceiling_bytes = settings.bytes_max;
         let mut usage = FileUsage {
             bytes: self.preview_bytes,
             preview_bytes: self.preview_bytes,
@@ -200,6 +232,16 @@ impl Inventory {
             && ceiling_bytes.is_some_and(|ceiling| {
                 usage.last_copy_bytes >= ceiling / LAST_COPIES_DIVISOR / 100 * NEARLY_FULL_PERCENT
             });
+        let free_bytes = free_bytes.filter(|_| settings.default_quota().is_some());
+        usage.is_paused = free_bytes.is_some_and(|free| {
+            let waiting = self
+                .records
+                .iter()
+                .filter(|it| it.status == FileStatus::Wanted && !it.is_kept);
+            let rests = waiting.map(|it| it.key.file.size() - it.pieces.bytes());
+            let coming = rests.max().unwrap_or(0);
+            excess_over_share(usage.bytes + coming, coming, free) > self.cache_bytes()
+        });
         usage
     }
 
@@ -245,11 +287,23 @@ impl Inventory {
             let item = items.entry((record.key.file, part)).or_insert(Item {
                 records: Vec::new(),
                 rank: Rank::Unseen,
+                is_expendable: true,
             });
             item.records.push(record);
             item.rank = item.rank.max(self.rank(record));
+            item.is_expendable &= self.is_expendable(record);
         }
         items.into_values().collect()
+    }
+
+    fn is_expendable(&self, record: &FileRecord) -> bool {
+        let is_last_value = self.last_values.contains(&record.key);
+        match self.rank(record) {
+            Rank::Unseen | Rank::Public => !(record.is_own && is_last_value),
+            Rank::Overwritten => !is_last_value,
+            Rank::Private => !self.named.contains(&record.key),
+            Rank::LastCopy | Rank::Kept | Rank::Own => false,
+        }
     }
 
     fn rank(&self, record: &FileRecord) -> Rank {

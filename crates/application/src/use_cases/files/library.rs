@@ -151,7 +151,8 @@ impl Library {
     }
 
     pub(crate) async fn usage(&self) -> Result<FileUsage, Failure> {
-        Ok(self.inventory().await?.usage(self.settings.bytes_max))
+        let free_bytes = self.store.free_bytes().await;
+        Ok(self.inventory().await?.usage(&self.settings, free_bytes))
     }
 
     pub(super) async fn inventory(&self) -> Result<Inventory, Failure> {

@@ -259,7 +259,8 @@ impl Queue {
         match outcome {
             // In the first two cases the file was requested again during the attempt, so it is ready again at once.
             _ if running.is_renewed && running.cancel.is_cancelled() => {}
-            Outcome::Over if running.is_renewed => {}
+            // A file for which an automatic download has no room may still come now that the user asks for it.
+            Outcome::Over | Outcome::Later(FileState::NoRoom) if running.is_renewed => {}
             Outcome::Over => return true,
             // A neighbour has connected whom the attempt has not asked yet, so retry without a delay.
             Outcome::Later(_) if !running.met.is_empty() => job.transfer.trouble = before.trouble,

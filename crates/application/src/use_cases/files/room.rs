@@ -1,8 +1,13 @@
-//! Keeps files within their quota, the *ceiling*: it reserves room for new bytes, and evicts other files to make it.
+//! Keeps files within their limits: it reserves room for new bytes, and evicts other files to make it (ADR 0115).
+//!
+//! A quota that the user has set, the *ceiling*, covers all files, and evicts other people's private files too. Without
+//! one, only the *cache* is evicted: previews, and the files that `inventory` calls expendable. The cache has a quota of
+//! its own. All other files are limited by the disk: an automatic download must leave as much room free as the files
+//! take in total, which is their *share*.
 //!
 //! `inventory` says in which order files may be evicted. Must never evict a file of a private topic to make room for a
 //! public one, nor to make room for a file that would still not fit. Must never refuse one of the user's own files
-//! because of the ceiling.
+//! because of the ceiling, nor a file that the user asks for because of the share.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -16,7 +21,7 @@ use tokio::{sync::Notify, time::Instant};
 
 use super::{
     Library,
-    inventory::{Item, Rank},
+    inventory::{Inventory, Item, Rank, excess_over_share},
     lock,
 };
 use crate::{
@@ -44,6 +49,8 @@ pub(super) struct Room {
 struct State {
     /// An upper bound of the bytes that are stored or reserved; `None` until they were counted.
     used: Option<u64>,
+    /// The value of `used` up to which the cache is taken to fit its quota.
+    recount_above: u64,
     /// For each topic for which making room has failed: the size of the largest file that would have fitted, and when.
     obtainable: BTreeMap<TopicId, (u64, Instant)>,
     /// The bytes that are being written, each with its file if that is known.
@@ -61,6 +68,8 @@ pub(super) struct Need {
     key: Option<FileKey>,
     bytes: u64,
     is_own: bool,
+    /// Whether they are a download that nobody has asked for.
+    is_automatic: bool,
 }
 
 impl Need {
@@ -71,6 +80,15 @@ impl Need {
             key: Some(key),
             bytes,
             is_own,
+            is_automatic: false,
+        }
+    }
+
+    /// The need of a download that may have begun without the user asking.
+    pub(super) fn of_download(record: &FileRecord, is_automatic: bool) -> Self {
+        Self {
+            is_automatic,
+            ..Self::of(record.key, record.key.file.size(), record.is_own)
         }
     }
 
@@ -81,8 +99,17 @@ impl Need {
             key: None,
             bytes,
             is_own: true,
+            is_automatic: false,
         }
     }
+}
+
+/// The stored and reserved bytes at one moment.
+struct Stock {
+    inventory: Inventory,
+    /// The files that are being written or posted.
+    busy: BTreeSet<FileKey>,
+    reserved: u64,
 }
 
 /// A guard that holds room for bytes while they are written. Their file is not evicted meanwhile.
@@ -122,6 +149,12 @@ impl Room {
     }
 }
 
+impl State {
+    fn reserved(&self) -> u64 {
+        self.reservations.iter().map(|(_, bytes)| bytes).sum()
+    }
+}
+
 impl Drop for Reservation<'_> {
     fn drop(&mut self) {
         remove_one(&mut lock(&self.0.state).reservations, &self.1);
@@ -153,7 +186,16 @@ impl Library {
         }
     }
 
-    /// Reserves room below the ceiling, and evicts files if needed. An own file may exceed the ceiling.
+    /// Fails if an automatic download is known to exceed the files' share of the disk. It evicts nothing.
+    pub(super) fn check_share(&self, need: Need) -> Result<(), Failure> {
+        let is_limited = need.is_automatic && self.settings.default_quota().is_some();
+        if is_limited && self.room.is_full(need.topic, need.bytes) {
+            return Err(AttachmentProblem::DiskShareReached.into());
+        }
+        Ok(())
+    }
+
+    /// Reserves room within the limits, and evicts files if needed. An own file may exceed the ceiling.
     pub(super) async fn reserve(&self, need: Need) -> Result<Reservation<'_>, Failure> {
         let _one_at_a_time = self.room.making.lock().await;
         let (reservation, used) = {
@@ -172,7 +214,95 @@ impl Library {
                 return Err(ceiling_reached(ceiling));
             }
         }
+        if let Some(quota) = self.settings.default_quota() {
+            self.trim_cache(quota, need).await?;
+        }
         Ok(reservation)
+    }
+
+    /// Evicts from the cache to keep it within `quota`, and all files within their share of the disk.
+    ///
+    /// `need` is already among the reservations. This fails only if that is automatic and would exceed the share.
+    async fn trim_cache(&self, quota: u64, need: Need) -> Result<(), Failure> {
+        let free = if need.is_automatic {
+            self.store.free_bytes().await
+        } else {
+            None
+        };
+        // The disk still counts the reserved bytes as free.
+        let over_share =
+            |used, reserved| free.map_or(0, |free| excess_over_share(used, reserved, free));
+        {
+            let state = lock(&self.room.state);
+            let fits =
+                |used| used <= state.recount_above && over_share(used, state.reserved()) == 0;
+            if state.used.is_some_and(fits) {
+                return Ok(());
+            }
+        }
+        let _removing = self.gate.write().await;
+        let Stock {
+            inventory,
+            busy,
+            reserved,
+        } = self.take_stock().await?;
+        let used = inventory.bytes() + reserved;
+        let is_private = inventory.is_private(need.topic);
+        let is_cached = !is_private && !need.is_own;
+        let cached = inventory.cache_bytes() + if is_cached { need.bytes } else { 0 };
+        let mut victims = inventory.victims(&busy, 0, self.now());
+        victims.retain(|item| item.is_expendable && (is_private || item.rank <= Rank::Public));
+        let evictable = inventory.preview_bytes + victims.iter().map(Item::bytes).sum::<u64>();
+        let over_share = over_share(used, reserved);
+        if over_share > evictable {
+            let obtainable = need.bytes.saturating_sub(over_share - evictable);
+            let mut state = lock(&self.room.state);
+            state.used = Some(used);
+            state
+                .obtainable
+                .insert(need.topic, (obtainable, Instant::now()));
+            return Err(AttachmentProblem::DiskShareReached.into());
+        }
+        let excess = over_share.max(cached.saturating_sub(quota));
+        let mut freed = 0;
+        if excess > 0 {
+            self.store.clear_previews().await?;
+            freed = inventory.preview_bytes;
+            let mut evicted = Vec::new();
+            for item in victims {
+                if freed >= excess + cached / SLACK_DIVISOR {
+                    break;
+                }
+                freed += item.bytes();
+                evicted.extend(item.records.iter().map(|record| record.key));
+            }
+            self.discard(&evicted, FileChange::Evict).await?;
+        }
+        let mut state = lock(&self.room.state);
+        state.used = Some(used - freed);
+        // The cache grows by new files, and by the values that they overwrite, which are mostly of a similar size.
+        state.recount_above = used - freed + quota.saturating_sub(cached - freed);
+        Ok(())
+    }
+
+    /// Reads the records and the reservations. The caller must hold the write lock of `Library::gate`.
+    async fn take_stock(&self) -> Result<Stock, Failure> {
+        let (reserved, busy) = {
+            let state = lock(&self.room.state);
+            let written = state.reservations.iter().filter_map(|(key, _)| *key);
+            let busy = written.chain(state.pins.iter().copied());
+            (state.reserved(), BTreeSet::from_iter(busy))
+        };
+        let mut inventory = self.inventory().await?;
+        // A running download is counted by its reservation, so do not count its pieces too.
+        inventory
+            .records
+            .retain(|record| record.is_whole() || !busy.contains(&record.key));
+        Ok(Stock {
+            inventory,
+            busy,
+            reserved,
+        })
     }
 
     /// Counts the stored and reserved bytes, and evicts files to get below the ceiling. Returns whether `need` fits.
@@ -180,28 +310,12 @@ impl Library {
     /// `need` is already among the reservations. Previews are dropped first, and then files in the order of their rank.
     async fn make_room(&self, ceiling: u64, need: Need) -> Result<bool, Failure> {
         let _removing = self.gate.write().await;
-        let (reserved, busy) = {
-            let state = lock(&self.room.state);
-            let busy = state
-                .reservations
-                .iter()
-                .filter_map(|(key, _)| *key)
-                .chain(state.pins.iter().copied());
-            (
-                state
-                    .reservations
-                    .iter()
-                    .map(|(_, bytes)| bytes)
-                    .sum::<u64>(),
-                BTreeSet::from_iter(busy),
-            )
-        };
-        let mut inventory = self.inventory().await?;
-        // A running download is counted by its reservation, so do not count its pieces too.
-        inventory
-            .records
-            .retain(|record| record.is_whole() || !busy.contains(&record.key));
-        let mut used = inventory.usage(None).bytes + reserved;
+        let Stock {
+            inventory,
+            busy,
+            reserved,
+        } = self.take_stock().await?;
+        let mut used = inventory.bytes() + reserved;
         let mut victims = inventory.victims(&busy, ceiling, self.now());
         // A file of a public topic may only displace files of public topics.
         if !inventory.is_private(need.topic) {

@@ -17,13 +17,23 @@ pub struct FileSettings {
     pub relay_bytes_max: Option<u64>,
     /// The same for a public relay.
     pub public_relay_bytes_max: Option<u64>,
-    /// The quota for files and their previews, in bytes; `None` for no limit.
+    /// The quota that the user has set for all files and their previews, in bytes. It evicts private files too.
     pub bytes_max: Option<u64>,
+    /// The default quota, which holds without `bytes_max`; `None` if the user has lifted all limits. It covers only the
+    /// *cache*: previews, and the files that may go without the user's consent.
+    pub cache_bytes_max: Option<u64>,
     /// The disk space that must stay free, so that files leave room for the database.
     pub disk_free_min: u64,
+    /// The size up to which a private topic still takes other people's events when less than that is free.
+    pub low_disk_topic_bytes_max: u64,
 }
 
 impl FileSettings {
+    /// The quota of the cache, if the user has neither set a quota nor lifted it.
+    pub(super) fn default_quota(&self) -> Option<u64> {
+        self.cache_bytes_max.filter(|_| self.bytes_max.is_none())
+    }
+
     /// Whether a file of this size may be sent and fetched over a route.
     pub(super) fn allows(&self, route: Route, size: u64) -> bool {
         let limit = match route {
@@ -57,8 +67,10 @@ impl Default for FileSettings {
             upload_max: None,
             relay_bytes_max: None,
             public_relay_bytes_max: Some(8 << 20),
-            bytes_max: Some(5 << 30),
+            bytes_max: None,
+            cache_bytes_max: Some(5 << 30),
             disk_free_min: 1 << 30,
+            low_disk_topic_bytes_max: 1 << 30,
         }
     }
 }

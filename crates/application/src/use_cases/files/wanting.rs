@@ -7,7 +7,7 @@
 //!
 //! Must never download a file that the user has forgotten (removed for good). Unless the user asks, it must not
 //! download the overwritten value of a key-value entry, a file whose download the user has stopped, or somebody else's
-//! file that was evicted.
+//! file that was evicted. Only a private file comes back by itself, once no quota is set that would evict it again.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -227,6 +227,7 @@ impl Files {
         let forgotten = self.library.forgotten_among(&keys).await?;
         let me = self.ports.identity.author();
         let origins = Origins::default();
+        let private = OnceCell::new();
         let mut topics = BTreeMap::new();
         let mut considered = Considered::default();
         let mut changes = Vec::new();
@@ -238,8 +239,17 @@ impl Files {
             // Whether the policy has yet to decide on this file.
             let is_new = match record.map(|record| record.status) {
                 None => !forgotten.contains(&key.file.hash()),
-                // Fetch the user's own file again. Only older versions of kukuri evicted those.
-                Some(FileStatus::Evicted) => is_own,
+                // Fetch the user's own file again, which only older versions of kukuri evicted. So it is with a private
+                // file while no quota is set.
+                Some(FileStatus::Evicted) => {
+                    is_own
+                        || self.library.settings.bytes_max.is_none()
+                            && !named.is_overwritten
+                            && private
+                                .get_or_try_init(|| self.library.private_topics())
+                                .await?
+                                .contains(&key.topic)
+                }
                 Some(FileStatus::Stopped) => false,
                 // The file is here or already marked. Queue a marked one again, which may raise its priority.
                 Some(status) => {
