@@ -1,9 +1,10 @@
 //! Erasing events, so that no file of the database holds their words.
 //!
-//! That has three parts. The connection overwrites what it frees (`connection::set_overwriting`). FTS5 takes the words out
-//! of its pages, where it would only mark them as deleted. And the write-ahead log is emptied. Must never decide which
-//! events go.
+//! That has four parts. The connection overwrites what it frees (`connection::set_overwriting`). FTS5 takes the words out
+//! of its pages, where it would only mark them as deleted. The `labels` of those pages lose them too. And the write-ahead
+//! log is emptied. Must never decide which events go.
 
+mod labels;
 mod neighbours;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -49,14 +50,17 @@ impl Writer {
 /// Erases a batch in the transaction `conn`.
 pub(crate) fn erase(conn: &Connection, batch: Batch) -> rusqlite::Result<Erased> {
     let removed = batch.removed.iter().map(|(_, event)| event);
-    let is_indexed = (removed.chain(&batch.deleted)).any(|event| has_words(event.kind()));
-    if !is_indexed {
+    let mut indexed = Vec::from_iter(removed.chain(&batch.deleted));
+    indexed.retain(|event| has_words(event.kind()));
+    if indexed.is_empty() {
         return erase_rows(conn, batch);
     }
+    let terms = labels::list_terms(indexed.into_iter());
     sql::execute(conn, SET_SECURE_DELETE, [1])?;
     let erased = erase_rows(conn, batch)?;
     // FTS5 writes its pending deletions before it changes an option.
     sql::execute(conn, SET_SECURE_DELETE, [0])?;
+    labels::replace_stale(conn, &terms)?;
     Ok(erased)
 }
 

@@ -124,6 +124,64 @@ async fn nothing_of_many_erased_posts_is_in_the_files_or_in_an_earlier_backup() 
     check_erased(&open_later(restored.path()).await, restored.path(), 900).await;
 }
 
+/// The labels of the search index's pages, without the digit that FTS5 puts first.
+fn list_labels(home: &Path) -> Vec<String> {
+    let conn = rusqlite::Connection::open(home.join("kukuri.db")).expect("opens");
+    let query = "SELECT substr(term, 2) FROM terms_idx WHERE length(term) > 1";
+    let mut statement = conn.prepare(query).expect("prepared");
+    let labels = statement.query_map([], |row| row.get::<_, Vec<u8>>(0));
+    let labels = labels.expect("read").map(|label| label.expect("bytes"));
+    Vec::from_iter(labels.map(|label| String::from_utf8_lossy(&label).into_owned()))
+}
+
+#[tokio::test]
+async fn an_erased_code_does_not_stay_as_a_label_of_the_search_index() {
+    let lobby = "lobby".parse().expect("a name");
+    let codes = Vec::from_iter((0..900).map(|n| (1_000_000_007 + n * 9_999_991_u64).to_string()));
+    let posts = codes
+        .iter()
+        .map(|code| sign(Draft::post(&lobby, code, NOW)));
+    let posts = Vec::from_iter(posts);
+    let home = home();
+    let clock = Arc::new(ManualClock::new(NOW));
+    let db = open_without_user(home.path(), u64::MAX, clock.clone()).await;
+    let stored = db.commit(TOPIC, posts.clone(), Origin::Peer).await;
+    stored.expect("stored");
+    indexed(&db).await;
+
+    // A label of five digits or more is the start of only one code.
+    let labels = list_labels(home.path());
+    let is_label = |code: &str| {
+        labels
+            .iter()
+            .any(|it| it.len() >= 5 && code.starts_with(it))
+    };
+    let erased = Vec::from_iter((0..codes.len()).filter(|n| is_label(&codes[*n])));
+    assert!(erased.len() >= 4, "{labels:?}");
+    // One at a time, because only the first erasing checks all labels.
+    for n in &erased {
+        let deletion = sign(Draft::deletion(&lobby, &[(posts[*n].id(), 1)], NOW));
+        let stored = db.commit(TOPIC, vec![deletion], Origin::Peer).await;
+        stored.expect("stored");
+        clock.advance(LATER.0 - NOW.0);
+        erase_all(&db).await.expect("erased");
+        let code = &codes[*n];
+        assert_eq!(count_in_files(home.path(), code), 0, "{code}");
+        for label in list_labels(home.path()) {
+            assert!(label.len() < 5 || !code.starts_with(&label), "{label}");
+        }
+    }
+
+    db.check_integrity().await.expect("sound");
+    let reader = contract::event(9, "", NOW).author();
+    for (n, code) in codes.iter().enumerate() {
+        let query = SearchQuery::parse(code).expect("a word");
+        let found = db.search(vec![TOPIC], query, 10, None, reader).await;
+        let expected = usize::from(!erased.contains(&n));
+        assert_eq!(found.expect("searched").len(), expected, "{code}");
+    }
+}
+
 #[tokio::test]
 async fn a_backup_leaves_out_only_what_ends() {
     let home = home();

@@ -1,4 +1,4 @@
-//! Each of the three parts of erasing is needed.
+//! Overwriting, the removal from the index and emptying the log are each needed.
 
 use std::{fs, path::Path, sync::Arc};
 
