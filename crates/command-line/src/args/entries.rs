@@ -313,6 +313,12 @@ pub struct PutArgs {
     #[arg(long, value_name = "FILE")]
     pub file: Option<PathBuf>,
     #[arg(help = pick(
+        "Do not ask whether to store a file that includes its location",
+        "撮影場所が入ったファイルでも、確認せずに保存する",
+    ))]
+    #[arg(long)]
+    pub with_location: bool,
+    #[arg(help = pick(
         "Write only if the key is at this revision here; 'none' means that the key holds nothing \
          here",
         "ここでキーがこのリビジョンのときだけ書き込む。none は、ここでキーに値がないことを表す",

@@ -333,10 +333,9 @@ impl<'a> KvTopic<'a> {
         read
     }
 
-    /// Asks before a value leaves that says where it was taken. Unless `may_ask`, it only warns: scripts
-    /// rely on an entry taking any bytes.
+    /// Asks before a value leaves that says where it was taken. Unless `may_ask`, it refuses.
     pub async fn check_location(&self, write: &Write, may_ask: bool) -> Result<(), Failure> {
-        let Some(path) = &write.path else {
+        let Some(value::LargeValue { path, .. }) = &write.to_inspect else {
             return Ok(());
         };
         // An empty file is a fine value, and the write reports one that cannot be read.
@@ -345,16 +344,13 @@ impl<'a> KvTopic<'a> {
             return Ok(());
         }
         let name = quoting::quoted(write.entry.key.as_str());
-        if !may_ask {
-            self.console.remark(&say!(
-                "warning: the value of {name} includes its location, and every member can read that",
-                "警告: {name} の値には撮影場所が入っていて、メンバー全員が読めます",
-                name = name
-            ));
-        } else if !attaching::allows_location(&name).await? {
-            return Err(AttachmentProblem::LocationInFile { name }.into());
+        if may_ask && attaching::allows_location(&name).await? {
+            return Ok(());
         }
-        Ok(())
+        Err(Failure::from(AttachmentProblem::LocationInFile { name }).hint(
+            "a value is stored byte for byte; add --with-location to store the location too",
+            "値はそのまま保存されます。撮影場所ごと保存するなら --with-location を付けてください",
+        ))
     }
 
     /// Warns before a write to a key that kukuri itself uses. It does not refuse, because scripts may rely on the write.

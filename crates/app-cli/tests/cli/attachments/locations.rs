@@ -74,7 +74,7 @@ fn slow_the_name_of_a_picture_loses_its_time_unless_it_is_the_original() {
 
 #[test]
 #[ignore = "starts the program: cargo xtask test slow"]
-fn slow_an_entry_keeps_its_location_after_a_question_or_a_warning() {
+fn slow_an_entry_keeps_its_location_only_with_consent() {
     let mika = in_lobby("mika");
     let _node = Node::Running.start(&mika);
     let small = give(&mika, "small.mp4", located("xavc.mp4"));
@@ -96,9 +96,17 @@ fn slow_an_entry_keeps_its_location_after_a_question_or_a_warning() {
         );
     }
     for (name, original) in [("small.mp4", small), ("large.mkv", large)] {
-        let said = says(&mika, &format!("kv put lobby film --file {name} --wait 0"));
-        said.check(0, &["the value of film includes its location"]);
+        let line = format!("kv put lobby film --file {name} --wait 0");
+        let refusal = ["records where it was taken", "add --with-location"];
+        says(&mika, &line).check(9, &refusal);
+        let mut piped = command(&mika, "kv put lobby film -");
+        let input = std::fs::File::open(mika.beside(name)).expect("opened");
+        let ended = piped.stdin(input).output().expect("it runs");
+        assert_eq!(ended.status.code(), Some(9), "{ended:?}");
+        says(&mika, "kv get lobby film").check(8, &[]);
+        json(&mika, &format!("{line} --with-location"));
         assert!(printed(&mika, "kv get lobby film") == original, "{name}");
+        json(&mika, "kv delete lobby film --wait 0");
     }
     give(&mika, "empty", Vec::new());
     let said = says(&mika, "kv put lobby nothing --file empty");

@@ -12,7 +12,7 @@ use std::{
 use kukuri_application::catalogue::Words;
 use kukuri_domain::{
     EntryKey, EntryValue,
-    file::safe_name,
+    file::{MediaType, safe_name},
     limits::{ENTRY_VALUE_BYTES_MAX, FILE_BYTES_MAX},
     words,
 };
@@ -37,8 +37,8 @@ pub struct Write {
     pub entry: EntryWrite,
     /// The file, if the value is too large for an entry.
     pub file: Option<LargeValue>,
-    /// The absolute path of a file that has the value, however small it is.
-    pub path: Option<String>,
+    /// A file with the value, however small it is, if it must be searched for a location first.
+    pub to_inspect: Option<LargeValue>,
 }
 
 impl From<EntryWrite> for Write {
@@ -46,7 +46,7 @@ impl From<EntryWrite> for Write {
         Self {
             entry,
             file: None,
-            path: None,
+            to_inspect: None,
         }
     }
 }
@@ -75,23 +75,53 @@ pub async fn write_of(args: &ProfileArgs, put: &PutArgs) -> Result<Write, Failur
         (None, Some(value)) if value != "-" => Source::Bytes(value.as_bytes().to_vec()),
         asked => of_input(args, &entry.key, asked != (&None, None)).await?,
     };
-    match source {
-        Source::File(file) => Ok(Write {
-            entry,
-            path: Some(file.path.clone()),
-            file: Some(file),
-        }),
+    let to_inspect = if put.with_location {
+        None
+    } else {
+        locate(args, put, &source)?
+    };
+    let file = match source {
+        Source::File(file) => Some(file),
         Source::Bytes(bytes) => {
             entry.value = Some(EntryValue::new(bytes).map_err(Failure::from)?);
-            let named = put.file.as_deref().filter(|path| path.is_file());
-            // The node could not open a path that is no text.
-            let path = named.and_then(|path| files::path_for_node(path).ok());
-            Ok(Write {
-                path,
-                ..entry.into()
-            })
+            None
         }
+    };
+    Ok(Write {
+        entry,
+        file,
+        to_inspect,
+    })
+}
+
+/// Returns a file with the value, because the node searches only files for a location. A small value from a pipe is
+/// copied into one only if it has a known format, so that no password or key is written to a further file.
+fn locate(
+    args: &ProfileArgs,
+    put: &PutArgs,
+    source: &Source,
+) -> Result<Option<LargeValue>, Failure> {
+    let in_place = |path, bytes| LargeValue {
+        path,
+        bytes,
+        _spool: None,
+    };
+    let bytes = match source {
+        Source::File(file) => return Ok(Some(in_place(file.path.clone(), file.bytes))),
+        Source::Bytes(bytes) => bytes,
+    };
+    let named = put
+        .file
+        .as_deref()
+        .filter(|path| path.as_os_str() != "-" && path.is_file());
+    // The node could not open a path that is no text.
+    if let Some(path) = named.and_then(|path| files::path_for_node(path).ok()) {
+        return Ok(Some(in_place(path, bytes.len() as u64)));
     }
+    if str::from_utf8(bytes).is_ok() || MediaType::sniff(bytes) == MediaType::UNKNOWN {
+        return Ok(None);
+    }
+    spool_bytes(args, &put.key, bytes).map(Some)
 }
 
 /// There is a key and nothing for it.
