@@ -231,6 +231,36 @@ fn slow_a_profile_draws_its_own_port_and_leaves_the_one_that_all_had() {
 }
 
 #[test]
+#[cfg(target_os = "linux")]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_browser_is_started_without_the_code_and_is_redirected_to_it() {
+    use std::os::unix::fs::PermissionsExt as _;
+    let home = named("mika");
+    let _node = serve(&home);
+    let opener = home.beside("xdg-open");
+    fs::write(&opener, "#!/bin/sh\necho \"$@\" > \"$0.arguments\"\n").expect("written");
+    fs::set_permissions(&opener, fs::Permissions::from_mode(0o700)).expect("set");
+    let mut web = home.kukuri(&["web", "--open"]);
+    let mut web = Running::start(web.env("PATH", opener.parent().expect("a folder")));
+    let link = web.wait_for("#code=");
+    let read = || fs::read_to_string(home.beside("xdg-open.arguments")).unwrap_or_default();
+    until("the browser is started", || read().ends_with('\n'));
+
+    let arguments = read();
+    let address = arguments.strip_prefix("http://");
+    let address = address.and_then(|rest| rest.strip_suffix("/sign-in\n"));
+    let address: std::net::SocketAddr = address.expect("no code").parse().expect("an address");
+    let mut stream = TcpStream::connect(address).expect("connected");
+    write!(stream, "GET /sign-in HTTP/1.1\r\nHost: {address}\r\n\r\n").expect("sent");
+    let mut answer = String::new();
+    stream.read_to_string(&mut answer).expect("answered");
+    let location = format!("\r\nLocation: {}\r\n", link.trim());
+    assert!(answer.contains(&location), "{answer}");
+    assert!(web.wait().success());
+    assert!(Browser::open(&link).0.is_let_in());
+}
+
+#[test]
 #[cfg(unix)]
 #[ignore = "starts the program: cargo xtask test slow"]
 fn slow_without_a_setting_the_port_opens_for_this_machine_and_keeps_its_number() {

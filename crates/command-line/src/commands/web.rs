@@ -2,6 +2,8 @@
 //!
 //! Must never leave a code open that nobody waits for, unless `--yes` asked for that.
 
+mod opening;
+
 use std::{path::Path, time::Duration};
 
 use kukuri_application::{
@@ -56,19 +58,28 @@ async fn serve(args: &ProfileArgs, opens: bool) -> Result<(), Failure> {
             "このリンクで、10 分以内にブラウザーを 1 つ、あなたとしてサインインできます:"
         ));
         console.answer(&offer, |offer| offer.url.clone())?;
-        // The error would repeat the link.
-        if opens && open::that_detached(&offer.url).is_err() {
-            console.remark(&say!(
-                "no browser could be started; open the link yourself",
-                "ブラウザーを起動できませんでした。リンクを自分で開いてください"
-            ));
-        }
-        if access.own_node().is_some() {
+        let has_own_node = access.own_node().is_some();
+        if has_own_node {
             console.remark(&say!(
                 "the page at {address} works while this command runs; Ctrl-C stops it",
                 "{address} のページは、このコマンドが動いている間だけ使えます。Ctrl-C で止まります",
                 address = offer.address
             ));
+        }
+        if opens {
+            let opened = tokio::select! {
+                opened = opening::open_in_browser(&offer) => opened,
+                () = guard.asked() => return Ok(()),
+            };
+            // The error may repeat the link.
+            if opened.is_err() {
+                console.remark(&say!(
+                    "no browser has opened the link; open it yourself",
+                    "ブラウザーでリンクを開けませんでした。リンクを自分で開いてください"
+                ));
+            }
+        }
+        if has_own_node {
             guard.asked().await;
         }
         Ok(())
