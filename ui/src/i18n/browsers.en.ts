@@ -125,7 +125,6 @@ export const browsersEn = {
     signOutHelp:
       "Deletes the kept messages, drafts and settings of this browser. To come back you need a new code.",
     signOutWaiting: "Unsent messages will be lost.",
-    notSignedOut: "Could not sign out",
     textSizeHelp: "For this browser only.",
   },
   push: {

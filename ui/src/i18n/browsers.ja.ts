@@ -126,7 +126,6 @@ export const browsersJa: typeof browsersEn = {
     signOutHelp:
       "このブラウザーに保存したメッセージ、下書き、設定を削除します。もう一度使うには新しいコードが必要です。",
     signOutWaiting: "送信待ちのメッセージは失われます。",
-    notSignedOut: "サインアウトできませんでした",
     textSizeHelp: "このブラウザーにだけ適用されます。",
   },
   push: {

@@ -96,5 +96,23 @@ test("signing out empties the page and its storage @both", async ({ page, contex
     await expect(heading(tab)).toHaveText("This browser is signed out");
   }
   await expect.poll(() => storage(page), OFTEN).toEqual([]);
-  expect(await browsers()).toEqual([]);
+  await expect.poll(browsers, OFTEN).toEqual([]);
+});
+
+test("a browser signs out while its node is away", async ({ page, nodes }) => {
+  const node = await openLobby(page, nodes);
+  await write(page, "The key is under the mat");
+  await expect(postTexts(page)).toHaveText(["The key is under the mat"]);
+  await page.getByRole("button", { name: "Settings" }).click();
+  await page.getByRole("button", { name: "This browser" }).click();
+  await expect(page.getByRole("button", { name: "Sign out" })).toBeVisible();
+  await node.stop();
+  await page.getByRole("button", { name: "Sign out" }).click();
+  await expect(heading(page)).toHaveText("This browser is signed out");
+  await expect(page.getByText("remove this browser from its list")).toBeVisible();
+  await expect.poll(() => storage(page), OFTEN).toEqual([]);
+
+  await node.start();
+  await page.reload();
+  await expect(page.getByPlaceholder("ABCD-EFGH")).toBeVisible();
 });

@@ -49,7 +49,8 @@ const codeIn = (typed: string) => typed.replace(/^.*#code=/i, "").trim();
 
 export function CodeForm() {
   const t = useText().browsers.signIn;
-  const { wasSignedOut, isBusy } = useSignIn();
+  const { stillListed } = useText().anywhere;
+  const { wasSignedOut, isStillListed, isBusy } = useSignIn();
   const error = useSignInError();
   const [typed, setTyped] = useState("");
   const isOtherNode = useStore(otherNode);
@@ -60,6 +61,7 @@ export function CodeForm() {
       : [t.title, t.how];
   return (
     <Gate title={title} remark={t.onlyShows}>
+      {isStillListed ? <p>{stillListed}</p> : null}
       <p>{text}</p>
       <form
         className="gate-form"

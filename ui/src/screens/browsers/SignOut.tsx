@@ -1,6 +1,5 @@
 // Signs this browser out, after a warning of what is lost.
 import { Button } from "../../components/Button";
-import { ErrorNotice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
 import { useText } from "../../i18n";
 import { signOut } from "../../stores/browser/sign-in";
@@ -9,7 +8,7 @@ import { useOutbox } from "../../stores/writing/outbox";
 export function SignOut() {
   const t = useText().browsers;
   const hasWaiting = useOutbox(({ messages, changes }) => messages.length + changes.length > 0);
-  const { isBusy, error, ask } = useAsking();
+  const { isBusy, ask } = useAsking();
   return (
     <div className="setting">
       <h3 className="setting-label">{t.signOut}</h3>
@@ -18,7 +17,6 @@ export function SignOut() {
       <Button look="danger" aria-busy={isBusy} onClick={() => void ask(signOut)}>
         {t.signOut}
       </Button>
-      {error === null ? null : <ErrorNotice error={error} title={t.settings.notSignedOut} />}
     </div>
   );
 }

@@ -2,7 +2,6 @@
 import { Button } from "../../components/Button";
 import { Outbox } from "../../components/Outbox";
 import { useText } from "../../i18n";
-import { isTunnel } from "../../ipc/browser/node";
 import { useDrafts } from "../../stores/writing/drafts";
 import { useLink } from "../../stores/app/link";
 import { useOutbox } from "../../stores/writing/outbox";
@@ -38,7 +37,7 @@ export function WithoutNode() {
           ))}
         </section>
       )}
-      {isTunnel ? <SignOut /> : null}
+      <SignOut />
     </Gate>
   );
 }

@@ -8,6 +8,7 @@ import { awaitSignIn, request, signIn } from "../../ipc/browser/http";
 import { isTunnel } from "../../ipc/browser/node";
 import { dropToken, keptToken, session, setToken } from "../../ipc/browser/token";
 import { askWorker } from "../../ipc/browser/tunnel";
+import { useLink } from "../app/link";
 import { forgetAll, setKeeping } from "../app/storage";
 import { unsubscribe } from "./push";
 import { dropShare } from "./share";
@@ -15,7 +16,7 @@ import { dropShare } from "./share";
 /** How often a wait for the answer may fail in a row, and the pause after each failure. */
 const WAIT_FAILURES_MAX = 5;
 const WAIT_PAUSE_MS = 1000;
-/** How long signing out through the tunnel waits for the node. */
+/** How long signing out waits for the node to confirm it. */
 const SIGN_OUT_MS = 5000;
 
 type SignInStore = {
@@ -76,18 +77,21 @@ async function answerTo(claim: string): Promise<SignIn> {
 }
 
 /**
- * Without the tunnel it throws if the node was not reached: the cookie would stay valid. The tunnel's worker
- * erases its cookie itself, so no node can hold on to the browser.
+ * Forgets the session whether or not the node answers, so that no node can hold on to the browser. The cookie
+ * cannot be erased by a script, but opens no post without the token.
  */
 export async function signOut(): Promise<void> {
+  // The request takes the token with it before it waits for anything.
   const asked = request("sign_out", {});
-  if (isTunnel) {
-    const late = new Promise<boolean>((done) => setTimeout(done, SIGN_OUT_MS, false));
-    const hasEnded = (thrown: unknown) => errorOf(thrown).problem.kind === "signed_out";
-    const isConfirmed = await Promise.race([asked.then(() => true, hasEnded), late]);
-    useSignIn.setState({ isStillListed: !isConfirmed });
-  } else await asked;
-  dropToken();
+  // Forgetting closes the tunnel, so a node that is there must get the request first.
+  const waits = isTunnel && useLink.getState().awayAsOf === null;
+  // Once the token is dropped, a request without an answer fails in the same way, which proves nothing.
+  const hasEnded = (thrown: unknown) => waits && errorOf(thrown).problem.kind === "signed_out";
+  const late = new Promise<boolean>((done) => setTimeout(done, SIGN_OUT_MS, false));
+  if (!waits) dropToken();
+  const isConfirmed = await Promise.race([asked.then(() => true, hasEnded), late]);
+  useSignIn.setState({ isStillListed: !isConfirmed });
+  if (waits) dropToken();
 }
 
 let erasing: Promise<unknown> = Promise.resolve();
