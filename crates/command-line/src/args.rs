@@ -131,15 +131,15 @@ pub enum Command {
         ))]
         topic: String,
         #[arg(help = pick(
-            "Join the public topic of this name, also if the name is or was private here, or has \
-             an @",
-            "非公開トピックに使った名前や @ を含む名前でも、その名前の公開トピックに参加する",
+            "Join the public topic of this name without asking, also if the name is or was private \
+             here, or has an @",
+            "確認せずに、その名前の公開トピックに参加する。非公開トピックに使った名前や @ を含む名前でもよい",
         ))]
         #[arg(long)]
         public: bool,
         #[arg(help = pick(
-            "Follow the founder whom a link names, without asking",
-            "リンクに入っている創設者を、確認せずに選ぶ",
+            "Do not ask whether to join a new public topic, or to follow the founder whom a link names",
+            "新しい公開トピックへの参加や、リンクに入っている創設者を選ぶことを、確認せずに行う",
         ))]
         #[arg(long)]
         yes: bool,

@@ -98,7 +98,8 @@ fn flag_hint(failure: &Failure) -> Option<Words> {
             | PrivateInLostDatabase { .. }
             | PrivateNamesLost { .. }
             | NoSuchTalk { .. }
-            | TopicProblem::LinkToPrivateName { .. },
+            | TopicProblem::LinkToPrivateName { .. }
+            | TopicProblem::UnconfirmedPublicTopic { .. },
         ) => Some(Words::new(
             "with --public you join the public topic of this name, which strangers can read",
             "--public を付けると、誰でも読める同じ名前の公開トピックに参加します",

@@ -406,7 +406,7 @@ fn topic(remedy: &TopicRemedy) -> Spelling {
             Run(format!("topic join {}", argument(topic)))
         }
         ReturnAsOwner { topic } => Run(format!("topic owner {} --return", argument(topic))),
-        CopyWholeLink => Plain,
+        CopyWholeLink | UseOwnTopic { .. } => Plain,
         MakeSharedSecret => Append(
             ": (umask 077; openssl rand -hex 32 > FILE)",
             ": (umask 077; openssl rand -hex 32 > FILE)",

@@ -76,7 +76,7 @@ fn slow_a_lost_machine_comes_back_and_its_keys_are_shut_out() {
     let mika = Home::new();
     says(&mika, &["identity", "name", "mika"]).check(0, &[]);
     says(&mika, &["topic", "create", "family", "--private"]).check(0, &[]);
-    says(&mika, &["topic", "join", "lobby"]).check(0, &[]);
+    says(&mika, &["topic", "join", "lobby", "--public"]).check(0, &[]);
     says(&mika, &["post", "lobby", "hello", "--wait", "0"]).check(0, &[]);
     let node = up(&mika);
     let ticket = says(&mika, &["topic", "invite", "family"]).out;

@@ -67,7 +67,7 @@ fn a_second_device_is_the_same_person_from_then_on() {
     let phone = Home::new();
     says(&laptop, &["identity", "name", "mika"]).check(0, &[]);
     says(&laptop, &["topic", "create", "family", "--private"]).check(0, &[]);
-    says(&laptop, &["topic", "join", "lobby"]).check(0, &[]);
+    says(&laptop, &["topic", "join", "lobby", "--public"]).check(0, &[]);
     let stranger = "1b84c5567b126440995d3ed5aaba0565d71e1834604819ff9c17f5e9d5dd078f";
     says(&laptop, &["mute", stranger]).check(0, &[]);
     says(&laptop, &["post", "family", "hello", "--wait", "0"]).check(0, &[]);
@@ -92,7 +92,7 @@ fn a_second_device_is_the_same_person_from_then_on() {
     until("the phone has the post", || posts(&phone) == 1);
 
     // Later changes go both ways.
-    says(&phone, &["topic", "join", "cats"]).check(0, &[]);
+    says(&phone, &["topic", "join", "cats", "--public"]).check(0, &[]);
     says(&laptop, &["topic", "leave", "lobby"]).check(0, &[]);
     says(&laptop, &["mute", stranger, "--undo"]).check(0, &[]);
     says(&laptop, &["topic", "create", "team", "--private"]).check(0, &[]);
@@ -200,7 +200,7 @@ fn slow_a_limited_device_becomes_full_and_its_loss_needs_the_checklist() {
     let mut backup = phone.kukuri(&["backup", "--passphrase-file"]);
     let made = run(backup.arg(passphrase).arg(phone.beside("backup")), "");
     made.check(0, &["member key of #family", "owner key of #family"]);
-    says(&phone, &["topic", "join", "cats"]).check(0, &[]);
+    says(&phone, &["topic", "join", "cats", "--public"]).check(0, &[]);
 
     pair(&laptop, &phone, "--full");
     assert_eq!(topics(&phone), ["cats", "family"]);

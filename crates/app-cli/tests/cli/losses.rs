@@ -169,12 +169,12 @@ fn slow_a_removed_device_gets_no_request_through_a_public_topic() {
     let (mika, _mika) = owner();
     let eri = member(&mika, "eri");
     for home in [&mika, &eri] {
-        ok(home, &["topic", "join", "lobby"]);
+        ok(home, &["topic", "join", "lobby", "--public"]);
     }
     let _eri = up_near(&eri, &mika);
     let (phone, node) = phone_of(&eri, "--limited");
     drop(node);
-    ok(&phone, &["topic", "join", "lobby"]);
+    ok(&phone, &["topic", "join", "lobby", "--public"]);
     let _phone = up_near(&phone, &mika);
     ok(&eri, &["device", "remove", "phone", "--yes"]);
     until("Mika has heard", || {

@@ -73,7 +73,7 @@ fn a_mailbox_is_off_at_first_and_wrong_input_leaves_it_so() {
     let home = named("mika");
     let _node = up(&home);
     create(&home, "family");
-    ok(&home, &["topic", "join", "lobby"]);
+    ok(&home, &["topic", "join", "lobby", "--public"]);
     ok(&home, &["note", "milk"]);
     for (line, code, part) in [
         ("family https://one.example", 2, "wss://relay.example"),

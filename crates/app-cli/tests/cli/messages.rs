@@ -19,7 +19,7 @@ fn prints(home: &Home, args: &[&str], part: &str) {
 fn a_post_is_pinned_and_forwarded() {
     let mika = named("mika");
     create(&mika, "family");
-    ok(&mika, &["topic", "join", "lobby"]);
+    ok(&mika, &["topic", "join", "lobby", "--public"]);
     let _node = up(&mika);
     let path = mika.beside("heron.png");
     fs::write(&path, picture(false)).expect("written");

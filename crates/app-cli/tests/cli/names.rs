@@ -70,6 +70,33 @@ fn slow_a_reserved_name_joins_no_public_topic_without_a_node() {
 }
 
 #[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_mistyped_name_joins_a_public_topic_only_after_a_yes() {
+    for node in [Node::PerCommand, Node::Running] {
+        let home = named("mika");
+        let _node = node.start(&home);
+        create(&home, "family");
+        for args in [&["join", "famly"][..], &["topic", "join", "famly"]] {
+            let said = run(&mut home.kukuri(args), "y\ndoor code 4711\n");
+            said.check(REFUSED, &["did you mean #family?", "--public"]);
+        }
+        assert_eq!(topics(&home), ["family private"]);
+        #[cfg(unix)]
+        for (answer, code, count) in [("\r", REFUSED, 1), ("y\r", 0, 2)] {
+            let mut join = home.kukuri(&["topic", "join", "famly"]);
+            let mut terminal = crate::terminal::Terminal::start(&mut join);
+            terminal.wait_for("which anybody can read. Join it? [y/N] ");
+            terminal.press(answer);
+            assert_eq!(terminal.end(), Some(code));
+            assert_eq!(topics(&home).len(), count);
+        }
+        ok(&home, &["topic", "join", "lobby", "--yes"]);
+        run(&mut home.kukuri(&["join", "lobby"]), "hello\n").check(0, &[]);
+        assert_eq!(texts(&home, "lobby"), ["hello"]);
+    }
+}
+
+#[test]
 #[ignore = "slow: cargo xtask test slow"]
 fn slow_a_public_and_a_private_topic_of_one_name_never_mix() {
     for node in [Node::PerCommand, Node::Running] {
@@ -118,7 +145,7 @@ fn a_second_topic_of_one_name_gets_a_name_of_its_own() {
     let ken = named("ken");
     accept(&ken, &ticket, &["--as", "oma"]).check(0, &[]);
     assert_eq!(topics(&ken), ["oma private"]);
-    ok(&ken, &["topic", "join", "lobby"]);
+    ok(&ken, &["topic", "join", "lobby", "--public"]);
     says(&ken, &["topic", "rename", "lobby", "hall"]).check(REFUSED, &["is a public topic"]);
 }
 
@@ -174,7 +201,8 @@ fn slow_the_chat_posts_a_ticket_only_when_it_is_sent_twice() {
     let home = named("mika");
     create(&home, "family");
     let line = format!("here: {}", ok(&home, &["topic", "invite", "family"]).out);
-    let mut chat = crate::terminal::Terminal::start(&mut home.kukuri(&["join", "lobby"]));
+    let mut chat =
+        crate::terminal::Terminal::start(&mut home.kukuri(&["join", "lobby", "--public"]));
     chat.wait_for("#lobby  public topic");
     chat.press(&format!("{line}\r"));
     chat.wait_for("kukuri topic accept");

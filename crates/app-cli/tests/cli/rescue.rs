@@ -59,7 +59,7 @@ fn check_stays_private(home: &Home, name: &str, why: &str) {
 #[test]
 fn keys_posts_and_files_outlive_the_first_page() {
     let home = owner_with_a_photo();
-    ok(&home, &["topic", "join", "lobby"]);
+    ok(&home, &["topic", "join", "lobby", "--public"]);
     assert_eq!(rescue(&home), Value::Null, "nothing is damaged yet");
     let damaged = damage(&home, |index, _| index == 0);
     let advice = ["owner keys", "kukuri rescue", "restore FILE"];

@@ -1,7 +1,7 @@
 //! `kukuri topic title` and `kukuri topic description`.
 
 use crate::{
-    family::{create, named, ok},
+    family::{create, named, ok, topics},
     program::{json_of, run},
 };
 
@@ -40,17 +40,21 @@ fn a_title_and_a_description_are_shown_and_commands_keep_the_name() {
 
 #[test]
 #[ignore = "starts the program: cargo xtask test slow"]
-fn slow_joining_by_a_title_warns_that_the_topic_is_public() {
+fn slow_a_title_leads_to_no_public_topic() {
     let mika = named("mika");
     create(&mika, "family");
     let set = ["topic", "title", "family", "Sato Family", "--wait", "0"];
     ok(&mika, &set);
-    let warning = "your private topic with this title is named #family";
-    ok(&mika, &["topic", "join", "Sato Family"]).check(0, &["is a public topic", warning]);
-    for name in ["lobby", "family"] {
-        let said = ok(&mika, &["topic", "join", name]);
-        assert!(!said.err.contains(warning), "{said:#?}");
+    for (args, code) in [
+        (&["join", "Sato Family"][..], 9),
+        (&["topic", "join", "sato family", "--yes"], 9),
+        (&["post", "Sato Family", "door code"], 8),
+    ] {
+        let said = run(&mut mika.kukuri(args), "door code\n");
+        said.check(code, &["did you mean #family?"]);
+        assert!(!said.err.contains("public"), "{said:#?}");
     }
+    assert_eq!(topics(&mika), ["family private"]);
 }
 
 #[test]

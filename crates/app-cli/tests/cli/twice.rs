@@ -41,7 +41,7 @@ const COMMANDS: &[(First, &str)] = &[
     (Keeps, "topic create shed --private --as hut"),
     (Keeps, "topic create band --from club"),
     (Keeps, "topic rename band trio"),
-    (Keeps, "topic join lobby"),
+    (Keeps, "topic join lobby --public"),
     (Keeps, "topic join family"),
     (Keeps, "topic link lobby"),
     (Keeps, "topic list"),

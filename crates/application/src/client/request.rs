@@ -86,14 +86,22 @@ requests! {
     /// unless `public` is set. `spelling` is the name as it was typed, which a node keeps as the title.
     ///
     /// # Errors
-    /// [`Code::Refused`] without `public` for a name that was private here or has an `@`; [`Code::Network`],
-    /// [`Code::Database`] and other storage errors, [`Code::Closed`].
+    /// [`Code::Refused`] without `public` for a name that was private here, has an `@`, or is the title of a private
+    /// topic; [`Code::Network`], [`Code::Database`] and other storage errors, [`Code::Closed`].
     "topic.join" [Window, Browser] TopicJoin {
         topic: TopicRef,
         #[serde(default)] public: bool,
         #[serde(default)] spelling: Option<String>,
     } -> TopicView,
     pub fn join_topic = local.join_topic(&topic, public, spelling.as_deref());
+
+    /// Checks whether a name that a person has typed may be joined without asking them. Nothing changes.
+    ///
+    /// # Errors
+    /// [`Code::NotConfirmed`] if it means a public topic, and the person may have meant a private one; those of
+    /// [`join_topic`](Self::join_topic).
+    "topic.check_join" [] TopicCheckJoin { topic: TopicRef } -> (),
+    pub fn check_join = local.stored().check_join(&topic);
 
     /// What a link to a public topic names. Nothing is sent, and nothing changes.
     ///

@@ -694,7 +694,7 @@ async fn the_error_for_an_unknown_name_offers_own_topics_before_the_public_one()
     let public = "you mean the public topic, which anybody can read, join it first";
     for (typed, start) in [
         ("family", "did you mean #kitamura family or #a family? If"),
-        ("わが家", "did you mean #kitamura family? If"),
+        ("わが", "did you mean #kitamura family? If"),
         ("weaving", "if"),
     ] {
         let posted = aya.client.post(name(typed), "the door code").await;
@@ -705,6 +705,41 @@ async fn the_error_for_an_unknown_name_offers_own_topics_before_the_public_one()
         let subscribed = aya.client.subscribe(name(typed)).await;
         assert_eq!(subscribed.expect_err("no such topic").hint, failure.hint);
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_new_public_name_needs_a_yes_beside_a_private_topic_and_a_title_is_refused() {
+    let hub = Hub::new();
+    let aya = Device::new(&hub, "Aya", None).await;
+    let client = &aya.client;
+    let check = async |typed: &str| client.check_join(name(typed)).await.map_err(|it| it.code);
+    assert_eq!(check("lobby").await, Ok(()));
+    client.join(name("lobby")).await.expect("joined");
+    aya.found_family(&[]).await;
+    let named = client.set_topic_nickname(name(FAMILY), Some("Our Home"));
+    named.await.expect("named");
+    for (typed, expected) in [
+        ("lobby", Ok(())),
+        (FAMILY, Ok(())),
+        ("weaving", Err(Code::NotConfirmed)),
+        ("our home", Err(Code::Refused)),
+    ] {
+        assert_eq!(check(typed).await, expected, "{typed}");
+    }
+    for failure in [
+        client.check_join(name("famly")).await.err(),
+        client.join(name("OUR home")).await.err(),
+        client.post(name("our home"), "the door code").await.err(),
+    ] {
+        let hint = failure.expect("it fails").hint;
+        assert_eq!(hint.as_deref(), Some("did you mean #kitamura family?"));
+    }
+
+    // A program's request is a yes, and a joined public topic keeps its name.
+    client.join(name("weaving")).await.expect("joined");
+    client.join_public(name("our home")).await.expect("joined");
+    client.join(name("our home")).await.expect("joined");
+    assert_eq!(check("our home").await, Err(Code::NotConfirmed));
 }
 
 #[tokio::test(start_paused = true)]

@@ -51,22 +51,15 @@ pub fn public_now(name: &TopicName) -> String {
     )
 }
 
-/// The `public` topic was joined, but the titles of the private topics could not be read, for the reason `cause`.
-pub fn titles_not_compared(public: &TopicName, cause: &str) -> String {
-    say!(
-        "#{public} is a public topic, which strangers can read; could not check whether a private topic of yours has this title: {cause}",
-        "#{public} は公開トピックで、知らない人も読めます。同じタイトルの非公開トピックがあるかどうかは確認できませんでした: {cause}",
-        public = public,
-        cause = crate::text::one_line(cause)
-    )
-}
-
-/// The name of the `public` topic that was joined is also the title or the nickname of a `private` one.
-pub fn only_a_title(public: &TopicName, private: &TopicName) -> String {
-    say!(
-        "#{public} is a public topic, which strangers can read; your private topic with this title is named #{private}",
-        "#{public} は公開トピックで、知らない人も読めます。同じタイトルの非公開トピックの名前は #{private} です",
-        public = public,
-        private = private
-    )
+/// Asks whether to join a public topic. `doubt` names the user's own topics that they may have meant.
+pub fn join_public(name: &TopicName, doubt: Option<String>) -> String {
+    let question = say!(
+        "#{topic} is a public topic, which anybody can read. Join it? [y/N] ",
+        "#{topic} は誰でも読める公開トピックです。参加しますか？ [y/N] ",
+        topic = name
+    );
+    match doubt {
+        Some(doubt) => format!("{doubt}\n{question}"),
+        None => question,
+    }
 }

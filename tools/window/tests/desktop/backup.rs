@@ -27,7 +27,7 @@ async fn desktop_a_backup_brings_everything_back() -> anyhow::Result<()> {
     marks.push(PASSPHRASE.to_owned());
     says(&lost, &["topic", "create", "family", "--private"], "").await?;
     says(&lost, &["identity", "name", "Mika"], "").await?;
-    says(&lost, &["topic", "join", "lobby"], "").await?;
+    says(&lost, &["topic", "join", "lobby", "--public"], "").await?;
     says(&lost, &["post", "lobby", "kept for ever"], "").await?;
     let folder = tempfile::tempdir()?;
     let file = folder.path().join("mine.backup").display().to_string();

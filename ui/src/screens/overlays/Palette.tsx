@@ -153,5 +153,5 @@ export function Palette({ onClose }: { onClose: () => void }) {
 async function join(words: string): Promise<void> {
   // After a failure here, Rust still refuses a secret as a name.
   const secret = await ipc.findSecret(words).catch(() => null);
-  await (secret === null ? openByName(words) : receiveSecret(secret, words));
+  await (secret === null ? openByName(words, true) : receiveSecret(secret, words));
 }

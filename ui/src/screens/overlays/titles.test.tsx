@@ -29,6 +29,16 @@ it("asks before it joins the public topic that is named like a private topic's t
   expect(argsOf(mock, "topic.join")).toHaveLength(1);
 });
 
+it("asks before a name that may be mistyped joins a public topic", async () => {
+  const { mock, user } = await openFamily();
+  await act(() => openByName("famly"));
+  const field = await screen.findByLabelText(en.joinLabel);
+  expect(field).toHaveValue("famly");
+  expect(argsOf(mock, "topic.join")).toEqual([]);
+  await user.type(field, "{Enter}");
+  await waitFor(() => expect(argsOf(mock, "topic.join")).toHaveLength(1));
+});
+
 it("names the topic in an invite's message as the check of the invite does", async () => {
   const { mock } = await openFamily();
   const claims = { topic: "famly", spelling: "Famly", once: true, expires_at: null, words: "" };

@@ -20,12 +20,20 @@ export function findByTitle(typed: string): TopicView | null {
   return topics.find((topic) => topic.visibility === "private" && hasTitle(topic)) ?? null;
 }
 
+/** Whether the name would join a new public topic, although the user may have meant one of their private ones. */
+function mayBeMistyped(typed: string): boolean {
+  const { topics } = useTopics.getState();
+  const isJoined = topics.some((topic) => topic.name === normalized(typed));
+  return !isJoined && topics.some((topic) => topic.visibility === "private");
+}
+
 /**
- * Opens the topic of this name, and joins it if necessary. If it is only the title of a private topic, or if Rust
- * refuses, the join dialog asks.
+ * Opens the topic of this name, and joins it if necessary. The join dialog asks if it is only the title of a private
+ * topic, if Rust refuses, or if it may be mistyped and the user has not just chosen to join a public topic.
  */
-export async function openByName(name: string): Promise<void> {
-  const joined = findByTitle(name) === null ? await useTopics.getState().join(name, false) : null;
+export async function openByName(name: string, isChosen = false): Promise<void> {
+  const asks = isChosen ? findByTitle(name) !== null : mayBeMistyped(name);
+  const joined = asks ? null : await useTopics.getState().join(name, false);
   const { openTopic, setOverlay } = useView.getState();
   if (joined !== null && !("code" in joined)) {
     openTopic(joined.id);

@@ -52,6 +52,14 @@ problems! {
         LinkToPrivateName { topic: TopicRef } => Refused,
             "the link leads to a public topic, and your {topic} is a private one; nothing was joined",
             "リンク先は公開トピックですが、あなたの {topic} は非公開トピックのため、参加しませんでした";
+        TitleOfPrivateTopic { topic: TopicName, private: TopicName } => Refused,
+            "'{topic}' is the title or nickname of your private #{private}, not its name; nothing was joined",
+            "「{topic}」は非公開の #{private} のタイトルかニックネームで、名前ではないため、参加しませんでした",
+            remedy = TopicRemedy::UseOwnTopic { similar: vec![private.clone()] };
+        UnconfirmedPublicTopic { topic: TopicName } => NotConfirmed,
+            "#{topic} is a public topic, not one of your private ones; nothing was joined",
+            "#{topic} はあなたの非公開トピックではなく公開トピックのため、参加しませんでした",
+            remedy = TopicRemedy::ListTopics;
         NotJoined { topic: TopicRef } => NotJoined,
             "you have not joined {topic}",
             "{topic} には参加していません",
@@ -125,6 +133,7 @@ remedies! {
         UseSimilarTopic { topic: TopicName, similar: Vec<TopicName> } =>
             "did you mean {similar}? If you mean the public topic, which anybody can read, join it first",
             "{similar} のことではありませんか。誰でも読める公開トピックのことなら、先に参加してください";
+        UseOwnTopic { similar: Vec<TopicName> } => "did you mean {similar}?", "{similar} のことではありませんか。";
         CopyWholeLink =>
             "copy the whole link again, or join the public topic by its name",
             "リンク全体をコピーし直すか、公開トピックに名前で参加してください";

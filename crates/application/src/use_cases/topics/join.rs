@@ -1,13 +1,18 @@
 //! Joins a public topic by its name, or opens a private one that is already joined.
 //!
-//! Without a node, the topic is only recorded in the database, and the next node joins it.
+//! Without a node, the topic is only recorded in the database, and the next node joins it. The title or nickname of a
+//! private topic must never join a public one, unless the user asks for the public topic.
 
-use kukuri_domain::{TopicKeys, TopicRef};
+use kukuri_domain::{TopicKeys, TopicName, TopicRef, topic::Visibility};
 
 use crate::{
     Failure,
+    catalogue::problems::{TopicProblem, TopicRemedy},
     ports::JoinedTopic,
-    use_cases::{context::Local, lookup::topics::JoinTarget},
+    use_cases::{
+        context::{Local, Stored},
+        lookup::topics::JoinTarget,
+    },
     views::TopicView,
 };
 
@@ -21,6 +26,9 @@ impl Local {
         spelling: Option<&str>,
     ) -> Result<TopicView, Failure> {
         let target = self.stored().resolve_join_target(topic, is_public).await?;
+        if let (JoinTarget::Public(name), false) = (&target, is_public) {
+            self.stored().refuse_title(name).await?;
+        }
         self.enter_topic(target, spelling).await
     }
 
@@ -52,5 +60,50 @@ impl Local {
         };
         self.load_topic_view(&TopicRef::IdPrefix(id.to_string()))
             .await
+    }
+}
+
+impl Stored {
+    /// Fails if the user must confirm that a typed name means a public topic. In a profile that has a private topic,
+    /// they must if the public one is not joined yet, or if it is named like the title of a private one.
+    pub(crate) async fn check_join(&self, topic: &TopicRef) -> Result<(), Failure> {
+        let target = self.resolve_join_target(topic, false).await?;
+        let (TopicRef::Name(_), JoinTarget::Public(name)) = (topic, target) else {
+            return Ok(());
+        };
+        self.refuse_title(&name).await?;
+        let similar = if self.has_joined_public(&name).await? {
+            match self.find_by_title(&name).await? {
+                Some(private) => vec![private],
+                None => return Ok(()),
+            }
+        } else if self.list_private_topics().await?.is_empty() {
+            return Ok(());
+        } else {
+            self.list_similar_topics(&name).await?
+        };
+        let failure = Failure::from(TopicProblem::UnconfirmedPublicTopic { topic: name });
+        if similar.is_empty() {
+            return Err(failure);
+        }
+        Err(failure.remedy(TopicRemedy::UseOwnTopic { similar }))
+    }
+
+    /// Fails if the name of a new public topic is the title or nickname of a private one.
+    ///
+    /// A joined public topic keeps its name. Other people choose titles, and could otherwise stop a user's program.
+    async fn refuse_title(&self, name: &TopicName) -> Result<(), Failure> {
+        if !self.has_joined_public(name).await?
+            && let Some(private) = self.find_by_title(name).await?
+        {
+            let topic = name.clone();
+            return Err(TopicProblem::TitleOfPrivateTopic { topic, private }.into());
+        }
+        Ok(())
+    }
+
+    async fn has_joined_public(&self, name: &TopicName) -> Result<bool, Failure> {
+        let mut joined = self.list_joined().await?.into_iter();
+        Ok(joined.any(|topic| topic.visibility == Visibility::Public && topic.name == *name))
     }
 }

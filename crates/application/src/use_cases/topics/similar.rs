@@ -1,4 +1,4 @@
-//! Names the user's own topics in the error for a name that no joined topic has.
+//! Finds the user's own topics that a name resembles, and names them in the error for a name that no joined topic has.
 //!
 //! The usual remedy is to join the public topic of that name. Somebody who typed `family` and meant their private
 //! "Sato Family" would follow it, and then write to strangers. Must never choose a similar topic for the request.
@@ -9,7 +9,9 @@ use kukuri_domain::{TopicName, topic::Visibility};
 use crate::{
     Failure,
     catalogue::{Remedy, problems::TopicRemedy},
+    ports::JoinedTopic,
     use_cases::context::Stored,
+    views::TopicView,
 };
 
 /// The most topics that a remedy names.
@@ -29,25 +31,72 @@ impl Stored {
                 Some(Remedy::Topic(TopicRemedy::JoinTopic { topic })) => topic.clone(),
                 _ => return failure,
             };
-            let similar = self.list_similar_topics(&topic).await;
+            let similar = match self.find_by_title(&topic).await {
+                Ok(Some(private)) => {
+                    let similar = vec![private];
+                    return failure.remedy(TopicRemedy::UseOwnTopic { similar });
+                }
+                Ok(None) => self.list_similar_topics(&topic).await,
+                Err(unread) => Err(unread),
+            };
             choose_remedy(failure, topic, similar)
         })
     }
 
-    /// Lists the joined topics whose name or title resembles `typed`, the private ones first.
-    async fn list_similar_topics(&self, typed: &TopicName) -> Result<Vec<TopicName>, Failure> {
-        let mut joined = self.list_joined().await?;
-        joined.retain(|topic| !topic.name.is_of_devices());
-        let mut views = self.describe_topics(joined).await?;
-        views.retain(|view| {
-            let titles = view.title.iter().chain(&view.original_title);
-            let mut names = titles.map(String::as_str).chain([view.name.as_str()]);
-            names.any(|name| is_similar(typed.as_str(), name))
-        });
-        views.sort_by_key(|view| view.visibility == Visibility::Public);
-        views.truncate(NAMED_MAX);
-        Ok(views.into_iter().map(|view| view.name).collect())
+    /// Returns the name of a private topic whose title or nickname is `typed`.
+    pub(super) fn find_by_title<'a>(
+        &'a self,
+        typed: &'a TopicName,
+    ) -> BoxFuture<'a, Result<Option<TopicName>, Failure>> {
+        Box::pin(async move {
+            let private = self.list_private_topics().await?;
+            if private.is_empty() {
+                return Ok(None);
+            }
+            let typed = typed.current();
+            let is_typed = |title: &str| {
+                title
+                    .parse::<TopicName>()
+                    .is_ok_and(|it| it.current() == typed)
+            };
+            let mut views = self.describe_topics(private).await?.into_iter();
+            let titled = views.find(|view| list_titles(view).any(is_typed));
+            Ok(titled.map(|view| view.name))
+        })
     }
+
+    /// Lists the joined private topics and direct messages, without the hidden topic of the user's devices.
+    pub(super) async fn list_private_topics(&self) -> Result<Vec<JoinedTopic>, Failure> {
+        let mut joined = self.list_joined().await?;
+        joined.retain(|it| it.visibility == Visibility::Private && !it.name.is_of_devices());
+        Ok(joined)
+    }
+
+    /// Lists the joined topics whose name or title resembles `typed`, the private ones first.
+    pub(super) fn list_similar_topics<'a>(
+        &'a self,
+        typed: &'a TopicName,
+    ) -> BoxFuture<'a, Result<Vec<TopicName>, Failure>> {
+        Box::pin(async move {
+            let mut joined = self.list_joined().await?;
+            joined.retain(|topic| !topic.name.is_of_devices());
+            let mut views = self.describe_topics(joined).await?;
+            views.retain(|view| {
+                let mut names = list_titles(view).chain([view.name.as_str()]);
+                names.any(|name| is_similar(typed.as_str(), name))
+            });
+            views.sort_by_key(|view| view.visibility == Visibility::Public);
+            views.truncate(NAMED_MAX);
+            Ok(views.into_iter().map(|view| view.name).collect())
+        })
+    }
+}
+
+/// The titles under which the user may have seen a topic.
+fn list_titles(view: &TopicView) -> impl Iterator<Item = &str> {
+    let shared = view.shared_title.iter().map(|title| &title.text);
+    let titles = shared.chain(&view.title).chain(&view.original_title);
+    titles.map(String::as_str)
 }
 
 /// If the topics could not be read, the failure keeps its code and says why. It then no longer advises joining, because

@@ -1,14 +1,23 @@
 //! `kukuri topic link`, and joining by what the user typed: a name or a link.
 
-use kukuri_application::{catalogue::problems::TopicProblem, views::TopicView};
+use kukuri_application::{
+    catalogue::{
+        Problem, Remedy,
+        problems::{TopicProblem, TopicRemedy},
+    },
+    views::TopicView,
+};
 use kukuri_domain::{
-    TopicName, TopicRef,
+    TopicRef,
     roster::{LINK_SCHEME, SecretKind},
     topic::{TopicLink, Visibility},
 };
 use kukuri_node::{Client, Failure};
 use kukuri_terminal::{
+    asking::{ask, has_terminal, is_yes},
     console::{Console, aside},
+    failure::is_older_node,
+    language::chosen,
     qr,
     references::post_ref,
     render,
@@ -42,7 +51,8 @@ impl<'a> Target<'a> {
         }
     }
 
-    /// Joins the topic. With `yes` it follows a link's founder without asking.
+    /// Joins the topic. With `yes` it asks neither whether a public topic is meant, nor whether to follow a link's
+    /// founder.
     pub async fn join(
         &self,
         client: &Client,
@@ -50,12 +60,12 @@ impl<'a> Target<'a> {
         is_public: bool,
         yes: bool,
     ) -> Result<TopicView, Failure> {
-        let view = match self {
+        match self {
             Self::Link(link) => {
                 let view = client.join_link(&link.to_string(), is_public).await?;
                 match link.founder {
-                    Some(founder) => offer_founder(client, console, &view, founder, yes).await?,
-                    None => view,
+                    Some(founder) => offer_founder(client, console, &view, founder, yes).await,
+                    None => Ok(view),
                 }
             }
             Self::Name(topic, text) => {
@@ -63,44 +73,35 @@ impl<'a> Target<'a> {
                 if is_meant_as_link(text) && !is_public && client.topic(topic).await.is_err() {
                     return Err(TopicProblem::DamagedLink.into());
                 }
-                client.join_topic(topic, is_public, Some(*text)).await?
-            }
-        };
-        if view.visibility == Visibility::Public {
-            for warning in list_title_warnings(client.topics().await, &view.name) {
-                console.warn(&warning);
+                if !is_public && !yes {
+                    confirm_public(client, topic).await?;
+                }
+                client.join_topic(topic, is_public, Some(*text)).await
             }
         }
-        Ok(view)
     }
 }
 
-/// Returns a warning for each private topic that the user sees under the name of the `public` one. They may have meant
-/// that topic, but a title or a nickname finds none.
-///
-/// The topic is joined by now, so a list that cannot be read is a warning too, and does not fail the command.
-fn list_title_warnings(topics: Result<Vec<TopicView>, Failure>, public: &TopicName) -> Vec<String> {
-    let topics = match topics {
-        Ok(topics) => topics,
-        Err(failure) => {
-            return vec![render::names::titles_not_compared(
-                public,
-                &failure.in_one_line(),
-            )];
-        }
+/// Asks before a typed name joins a public topic, if the user may have meant a private one. Without a terminal it
+/// refuses, because standard input then has the messages and not the answer.
+async fn confirm_public(client: &Client, topic: &TopicRef) -> Result<(), Failure> {
+    let failure = match client.check_join(topic).await {
+        Err(failure) if !is_older_node(&failure) => failure,
+        _ => return Ok(()),
     };
-    let mut warnings = Vec::new();
-    for topic in &topics {
-        let shared = topic.shared_title.iter().map(|title| &title.text);
-        let mut titles = shared.chain(&topic.title).chain(&topic.original_title);
-        if topic.visibility == Visibility::Private
-            && topic.name != *public
-            && titles.any(|title| title.parse::<TopicName>().is_ok_and(|name| name == *public))
-        {
-            warnings.push(render::names::only_a_title(public, &topic.name));
+    if let Some(Problem::Topic(TopicProblem::UnconfirmedPublicTopic { topic })) =
+        failure.problem.as_deref()
+        && has_terminal()
+    {
+        let remedy = failure.remedy.as_deref();
+        let doubt =
+            remedy.filter(|it| matches!(it, Remedy::Topic(TopicRemedy::UseOwnTopic { .. })));
+        let doubt = doubt.map(|remedy| chosen(remedy.words()));
+        if is_yes(&ask(render::names::join_public(topic, doubt)).await?) {
+            return Ok(());
         }
     }
-    warnings
+    Err(failure)
 }
 
 /// Whether a text has the start of a link and no invite in it.
@@ -141,20 +142,4 @@ pub async fn link(
         console.answer(&json!({ "link": link }), |_| link.clone())
     })
     .await
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_list_of_topics_that_cannot_be_read_is_a_warning() {
-        let public: TopicName = "family".parse().expect("a name");
-        let warnings =
-            list_title_warnings(Err(Failure::unexpected("unreadable")), &public).concat();
-        assert!(
-            warnings.contains("#family") && warnings.contains("unreadable"),
-            "{warnings}"
-        );
-    }
 }
