@@ -512,7 +512,10 @@ impl Chat {
                     self.notify(news);
                 }
             }
-            TopicEvent::UnknownTo { author } => self.remark(&render::unknown_to(&author)),
+            TopicEvent::UnknownTo { author } => {
+                let author = crate::references::tell_apart(&self.client, &author).await;
+                self.remark(&render::unknown_to(&author));
+            }
             TopicEvent::Invited { author } => self.remark(&render::invited(&author)),
             TopicEvent::Standing { standing } => self.remark(&language::standing(standing)),
             TopicEvent::Progress { .. }

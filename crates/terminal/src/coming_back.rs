@@ -3,7 +3,7 @@
 use kukuri_application::views::{MemberWarning, Standing, TopicView};
 use kukuri_node::Client;
 
-use crate::{language::say, quoting::name_or_id, render, text::with_sign};
+use crate::{language::say, quoting::name_or_id, references::tell_apart, render, text::with_sign};
 
 /// The topic's warnings after a loss. None if this device is not in, or the node cannot tell.
 pub async fn warnings(client: &Client, topic: &TopicView) -> Vec<MemberWarning> {
@@ -16,7 +16,12 @@ pub async fn warnings(client: &Client, topic: &TopicView) -> Vec<MemberWarning> 
 
 /// The lines of `status` and of the chat for the [`warnings`], and for a topic that is replaced or a talk that is lost.
 pub async fn lines(client: &Client, topic: &TopicView) -> Vec<String> {
-    let warnings = warnings(client, topic).await;
+    let mut warnings = warnings(client, topic).await;
+    for warning in &mut warnings {
+        if let MemberWarning::UnknownTo { member } = warning {
+            *member = tell_apart(client, member).await;
+        }
+    }
     let talk_warning = talk_warning(client, topic).await;
     let lines = warnings.iter().filter_map(|warning| match warning {
         MemberWarning::UnknownTo { member } => Some(render::unknown_to(member)),

@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, mem};
 use kukuri_domain::{AuthorId, TopicId};
 use kukuri_node::Client;
 
-use crate::render;
+use crate::{references::tell_apart, render};
 
 /// The requests that the user was told of.
 #[derive(Debug, Default)]
@@ -19,6 +19,9 @@ impl KeyRequests {
         let ids = open.iter().map(|it| (it.topic_id, it.person.pubkey));
         let told = mem::replace(&mut self.0, ids.collect());
         open.retain(|it| !told.contains(&(it.topic_id, it.person.pubkey)));
+        for request in &mut open {
+            request.person = tell_apart(client, &request.person).await;
+        }
         open.iter().map(render::key_request).collect()
     }
 }

@@ -7,7 +7,12 @@ use kukuri_application::views::{AuthorView, PostView};
 use kukuri_domain::{AuthorId, EventRef, TopicRef, encoding::is_word, words};
 use kukuri_node::{Client, Code, Failure, client::ReadQuery};
 
-use crate::{failure::is_older_node, language::say, render::Render, text};
+use crate::{
+    failure::is_older_node,
+    language::say,
+    render::{Render, Seen},
+    text,
+};
 
 /// A post in one of the forms that people use.
 #[derive(Debug, Clone, Copy)]
@@ -165,6 +170,17 @@ pub async fn mark_names(client: &Client, render: &mut Render<Local>) {
     for (author, mark) in authors.iter().zip(marks) {
         render.seen.mark(author.pubkey, mark, now);
     }
+}
+
+/// Returns the author with the start of their key after their name, if the node knows somebody else of that name.
+pub async fn tell_apart(client: &Client, author: &AuthorView) -> AuthorView {
+    let mut seen = Seen::default();
+    // The name is shown in any case.
+    let marks = client.name_marks(vec![author.clone()]).await;
+    for mark in marks.unwrap_or_default() {
+        seen.mark(author.pubkey, mark, client.now());
+    }
+    seen.tell_apart(author)
 }
 
 /// The author that is meant by a name that only one has, the begin of a key, or a whole one.

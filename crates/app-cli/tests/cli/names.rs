@@ -228,3 +228,37 @@ fn slow_a_playbook_creates_its_topic_only_once() {
         assert_eq!(all, ["lab private", "lab public"]);
     }
 }
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_members_of_one_name_are_told_apart_by_the_digits_that_remove_one() {
+    let mika = named("mika");
+    let _node = up(&mika);
+    create(&mika, "lab");
+    let [old, new] = ["pi", "pi"].map(|name| {
+        let home = named(name);
+        let ticket = ok(&mika, &["topic", "invite", "lab"]).out;
+        accept(&home, &ticket, &[]).check(0, &[]);
+        let node = up(&home);
+        let key = crate::program::json_of(&home, &["identity", "show"])["pubkey"].take();
+        (
+            format!("pi {}", &key.as_str().expect("a key")[..8]),
+            node,
+            home,
+        )
+    });
+    let names = [old.0.as_str(), new.0.as_str()];
+    let has_both = |list| {
+        let shown = ok(&mika, &["topic", list, "lab"]).out;
+        names.iter().all(|name| shown.contains(name))
+    };
+    until("both names have come", || has_both("members"));
+    assert!(has_both("log"));
+    says(&mika, &["topic", "remove", "lab", "pi", "--yes"]).check(2, &names);
+    let digits = &names[0]["pi ".len()..];
+    let removed = ok(&mika, &["topic", "remove", "lab", digits, "--yes"]).out;
+    assert!(
+        removed.contains(&format!("{} is removed", names[0])),
+        "{removed}"
+    );
+}

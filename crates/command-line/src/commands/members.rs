@@ -11,7 +11,9 @@ use std::{path::Path, time::Duration};
 
 use kukuri_application::{
     catalogue::{Words, causes::Cause, problems::MemberRemedy},
-    views::{AuthorView, MemberWarning, RecreatedTopic, Standing, TopicEvent, TopicView},
+    views::{
+        AuthorView, MemberWarning, MembersView, RecreatedTopic, Standing, TopicEvent, TopicView,
+    },
 };
 use kukuri_domain::{
     AuthorId, EventId, EventRef, TopicName, TopicRef, roster::Ticket, topic::Visibility, words,
@@ -25,7 +27,8 @@ use kukuri_terminal::{
     heard::Heard,
     language::say,
     references::{author_of, parse_id},
-    render, text,
+    render::{self, Seen},
+    text,
 };
 use kukuri_wiring::{Access, Need, Reason, owner_key_file::KeyFile, user_file};
 use moves::Consent;
@@ -353,10 +356,11 @@ pub(super) async fn members(args: &ProfileArgs, name: &str) -> Result<(), Failur
             return super::community::members(client, console, topic).await;
         }
         let members = client.members(topic).await?;
-        let render = console.render(client.author());
+        let mut render = console.render(client.author());
+        render.seen = Seen::of_namesakes(list_people(&members));
         console.answer(&members, |view| render.members(view, client.now()))?;
         for person in &members.locked_out {
-            console.remark(&render::locked_out(person));
+            console.remark(&render::locked_out(&render.seen.tell_apart(person)));
         }
         if members.left.len() > members.locked_out.len() {
             console.remark(&say!(
@@ -369,11 +373,13 @@ pub(super) async fn members(args: &ProfileArgs, name: &str) -> Result<(), Failur
         }
         let view = client.readable_topic(topic).await?;
         let checklist = client.own_devices().await?.checklist;
-        for device in checklist.still_in.iter().filter(|device| device.topic_id == view.id) {
-            console.remark(&render::still_in(device));
+        for mut device in checklist.still_in.into_iter().filter(|device| device.topic_id == view.id) {
+            device.person = render.seen.tell_apart(&device.person);
+            console.remark(&render::still_in(&device));
         }
-        for dispute in checklist.disputes.iter().filter(|dispute| dispute.topic_id == view.id) {
-            console.remark(&render::dispute(dispute));
+        for mut dispute in checklist.disputes.into_iter().filter(|dispute| dispute.topic_id == view.id) {
+            dispute.person = render.seen.tell_apart(&dispute.person);
+            console.remark(&render::dispute(&dispute));
         }
         // Everybody else has no such key, two people need no admin, and a shared secret gives the key again.
         if view.talk.is_none() && !view.has_shared_secret && view.standing != Some(Standing::Left) && client.owner_key(topic).await.is_ok() {
@@ -410,8 +416,7 @@ pub(super) async fn remove(args: &ProfileArgs, options: &RemoveArgs) -> Result<(
         // The members of a topic that was left can be read, but not removed.
         let has_shared_secret = client.topic(topic).await?.has_shared_secret;
         let view = client.members(topic).await?;
-        let people = view.members.into_iter().map(|member| member.author);
-        let person = person_among(client, people.chain(view.left), topic, &options.person)?;
+        let person = person_among(client, list_people(&view).cloned(), topic, &options.person)?;
         let since = match since {
             None => None,
             Some(id) => {
@@ -420,7 +425,7 @@ pub(super) async fn remove(args: &ProfileArgs, options: &RemoveArgs) -> Result<(
                 Some(one_of(ids, id, words!("line", "記録"))?)
             }
         };
-        let who = shown(&person);
+        let who = shown_among(&person, &view);
         if has_shared_secret {
             console.warn(&say!(
                 "{who} can come back at any time with the shared secret. To shut a machine out, make the others leave and join with a new secret",
@@ -481,8 +486,8 @@ pub(super) async fn name_admin(
 ) -> Result<(), Failure> {
     with_topic(args, topic, async |access, console, topic| {
         let client = access.client();
-        let members = client.members(topic).await?.members;
-        let people = members.into_iter().map(|member| member.author);
+        let view = client.members(topic).await?;
+        let people = view.members.iter().map(|member| member.author.clone());
         let person = person_among(client, people, topic, person)?;
         client.name_admin(topic, person.pubkey).await?;
         waiting::until_other_is_connected(access, console, topic).await;
@@ -490,7 +495,7 @@ pub(super) async fn name_admin(
             say!(
                 "{who} can invite and remove people now",
                 "{who} は人を招待し外せるようになりました",
-                who = shown(&person)
+                who = shown_among(&person, &view)
             )
         })
     })
@@ -621,7 +626,9 @@ pub(super) async fn log(args: &ProfileArgs, topic: &str) -> Result<(), Failure> 
     with_topic(args, topic, async |access, console, topic| {
         let client = access.client();
         let log = client.topic_log(topic).await?;
-        let render = console.render(client.author());
+        let mut render = console.render(client.author());
+        // Everybody whom the log names has joined by a line of their own.
+        render.seen = Seen::of_namesakes(log.log.iter().filter_map(|entry| entry.by.as_ref()));
         console.answer(&log, |view| render.membership_log(&view.log))
     })
     .await
@@ -671,21 +678,30 @@ fn person_among(
             || (author.pubkey == client.author()
                 && (who.eq_ignore_ascii_case("you") || who == say!("you", "自分")))
     };
-    let mut meant = people.filter(is_meant);
-    match (meant.next(), meant.next()) {
-        (Some(person), None) => Ok(person),
-        (Some(_), Some(_)) => {
+    let meant = Vec::from_iter(people.filter(is_meant));
+    match &meant[..] {
+        [person] => Ok(person.clone()),
+        [_, _, ..] => {
             let who = text::one_line(who);
             let message = words!(
                 "'{who}' matches more than one member",
                 "'{who}' は複数のメンバーに当てはまります"
             );
-            Err(Failure::new(Code::Ambiguous, message).hint(
-                "give the first digits of the key",
-                "鍵の最初の数桁を指定してください",
-            ))
+            let mut failure = Failure::new(Code::Ambiguous, message).hint(
+                "give the digits of the one whom you mean, in place of the name",
+                "名前の代わりに、その人の鍵の先頭 8 桁を指定してください",
+            );
+            for person in &meant {
+                let name = if person.pubkey == client.author() {
+                    say!("you", "自分")
+                } else {
+                    text::one_line(person.name.as_deref().unwrap_or("-"))
+                };
+                failure = failure.detail(format!("{name} {}", person.pubkey.short()));
+            }
+            Err(failure)
         }
-        _ => {
+        [] => {
             let who = text::one_line(who);
             let message = words!(
                 "'{who}' is not in {topic}",
@@ -694,6 +710,16 @@ fn person_among(
             Err(Failure::new(Code::NotFound, message).remedy(MemberRemedy::ListMembers))
         }
     }
+}
+
+/// The members of a topic, and those who have left it.
+fn list_people(view: &MembersView) -> impl Iterator<Item = &AuthorView> {
+    let members = view.members.iter().map(|member| &member.author);
+    members.chain(&view.left)
+}
+
+fn shown_among(author: &AuthorView, view: &MembersView) -> String {
+    shown(&Seen::of_namesakes(list_people(view)).tell_apart(author))
 }
 
 fn shown(author: &AuthorView) -> String {

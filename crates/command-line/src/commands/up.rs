@@ -12,6 +12,7 @@ use kukuri_terminal::{
     console::Console,
     key_requests::KeyRequests,
     language::{self, say},
+    references::tell_apart,
     render, text,
 };
 use kukuri_wiring::{Access, Need, Running};
@@ -139,7 +140,7 @@ async fn print_events(access: &Access, console: Console) -> Result<(), Failure> 
                 continue;
             }
         };
-        let Some(event) = event else { break };
+        let Some(mut event) = event else { break };
         may_have_requests = event.changed == Some(Changed::KeyRequests);
         if matches!(event.event, TopicEvent::File { .. }) {
             continue;
@@ -147,6 +148,12 @@ async fn print_events(access: &Access, console: Console) -> Result<(), Failure> 
         // A topic tells its state again when it reaches a limit.
         let is_repeated = matches!(event.event, TopicEvent::State { state }
             if states.insert(event.topic_id, state) == Some(state));
+        if !console.is_json
+            && let TopicEvent::Member { author, .. } | TopicEvent::UnknownTo { author } =
+                &mut event.event
+        {
+            *author = tell_apart(client, author).await;
+        }
         if console.is_json {
             console.json(&event)?;
         } else if let Some(line) = line_of(&event, &authors).filter(|_| !is_repeated) {

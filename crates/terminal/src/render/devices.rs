@@ -75,7 +75,7 @@ pub fn dispute(view: &DisputeView) -> String {
             device = peer.short()
         )
     });
-    let arrivals = Vec::from_iter(devices.chain(view.people.iter().map(person_name)));
+    let arrivals = Vec::from_iter(devices.chain(list_names(&view.people)));
     let person = person_name(&view.person);
     let advice = if view.is_own {
         say!(
@@ -540,7 +540,7 @@ fn open_invites(open: &OpenInvites, topic: &str) -> String {
             "全機能のデバイスで取り消してください"
         )
     } else {
-        let names = Vec::from_iter(open.admins.iter().map(person_name));
+        let names = list_names(&open.admins);
         say!(
             "Ask {people} to revoke them",
             "{people} さんに取り消してもらってください",
@@ -605,7 +605,13 @@ pub(super) fn person_name(person: &AuthorView) -> String {
 
 /// "ken, jun and baba"
 pub(super) fn people(all: &[AuthorView]) -> String {
-    join_with_and(&Vec::from_iter(all.iter().map(person_name)))
+    join_with_and(&list_names(all))
+}
+
+/// The names of these people. Namesakes also get the start of their keys.
+pub(super) fn list_names(all: &[AuthorView]) -> Vec<String> {
+    let seen = super::Seen::of_namesakes(all);
+    Vec::from_iter(all.iter().map(|it| person_name(&seen.tell_apart(it))))
 }
 
 /// Joins names with commas, and the last one with "and".

@@ -10,7 +10,7 @@ use kukuri_domain::{
 };
 
 use super::{
-    checks, clock, counted,
+    Seen, checks, clock, counted,
     figures::{duration, milliseconds, table},
     grouped, seconds,
     standing::{headline, membership, out_of_step, stalled},
@@ -95,9 +95,10 @@ pub fn peers(peers: &[PeerView], now: UnixMs) -> String {
         say!("found by", "見つけた方法"),
         say!("since", "接続時間"),
     ]];
+    let seen = find_namesakes(peers);
     rows.extend(peers.iter().map(|peer| {
         [
-            label(peer),
+            label(peer, &seen),
             words::path(peer.path),
             peer.rtt_ms.map_or_else(|| "-".to_owned(), milliseconds),
             format!(
@@ -113,13 +114,20 @@ pub fn peers(peers: &[PeerView], now: UnixMs) -> String {
 }
 
 /// What stands for a member: the name or key of whose it is, or its own id where that is unknown.
-fn label(peer: &PeerView) -> String {
+fn label(peer: &PeerView, seen: &Seen) -> String {
     let author = peer.author.as_ref();
     match (&peer.name, author) {
+        (Some(name), Some(author)) if seen.is_shared(author) => {
+            format!("{} {}", text::one_line(name), author.pubkey.short())
+        }
         (Some(name), _) => text::one_line(name),
         (None, Some(author)) => author.pubkey.short(),
         (None, None) => peer.id.short(),
     }
+}
+
+fn find_namesakes(peers: &[PeerView]) -> Seen {
+    Seen::of_namesakes(peers.iter().filter_map(|peer| peer.author.as_ref()))
 }
 
 /// "found ken by DHT in 0.9 s, direct connection, 23 ms".
@@ -283,8 +291,9 @@ pub fn explain(explain: &ExplainView, now: UnixMs) -> String {
 /// A text of discovery, which knows machines and no people, with the names of those who are here.
 pub(super) fn named(text: &str, peers: &[PeerView]) -> String {
     let text = text::one_line(text);
+    let seen = find_namesakes(peers);
     peers.iter().fold(text, |text, peer| {
-        text.replace(&peer.id.short(), &label(peer))
+        text.replace(&peer.id.short(), &label(peer, &seen))
     })
 }
 

@@ -113,7 +113,7 @@ fn without_request(line: &ChecklistLine) -> String {
 }
 
 fn names(people: &[AuthorView], between: &str) -> String {
-    Vec::from_iter(people.iter().map(name_of)).join(between)
+    super::devices::list_names(people).join(between)
 }
 
 fn name_of(person: &AuthorView) -> String {

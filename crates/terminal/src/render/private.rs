@@ -246,7 +246,7 @@ impl<Tz: TimeZone> Render<Tz> {
                 "メンバーではないデバイス {device} が、このトピックの接続先を見つけました。この場合、kukuri は秘密を替えます。",
                 device = peer_id.short()
             ),
-            MemberWarning::UnknownTo { member } => unknown_to(member),
+            MemberWarning::UnknownTo { member } => unknown_to(&self.seen.tell_apart(member)),
             MemberWarning::Unanswered => unanswered(),
             MemberWarning::ReturnWaits => return_waits(),
         }

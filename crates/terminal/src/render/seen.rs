@@ -9,7 +9,7 @@ use std::collections::{HashMap, HashSet};
 use kukuri_application::views::{AuthorView, NameMark, PostView};
 use kukuri_domain::{AuthorId, EventId, UnixMs};
 
-use super::{NAME_COLUMNS, removals::Removals};
+use super::{NAME_COLUMNS, PERSON_COLUMNS, removals::Removals};
 use crate::text;
 
 /// Authors and posts that are remembered, each. Far more than a screen and what its posts answer;
@@ -69,6 +69,33 @@ impl Seen {
             labels: Some(Labels::default()),
             ..Self::default()
         }
+    }
+
+    /// Knows only those of `people` who share a name, as it is shown in a list or a sentence.
+    pub fn of_namesakes<'a>(people: impl IntoIterator<Item = &'a AuthorView>) -> Self {
+        let mut seen = Self::default();
+        let mut first_bearers = HashMap::new();
+        for person in people {
+            let Some(name) = person.name.as_deref().map(text::one_line) else {
+                continue;
+            };
+            let looks = text::looks(&text::shortened(&name, PERSON_COLUMNS));
+            let first = *first_bearers.entry(looks).or_insert(person);
+            if first.pubkey != person.pubkey {
+                seen.name(first);
+                seen.name(person);
+            }
+        }
+        seen
+    }
+
+    /// Returns the author with the start of their key after their name, if somebody else has that name.
+    pub fn tell_apart(&self, author: &AuthorView) -> AuthorView {
+        let mut shown = author.clone();
+        if let Some(name) = shown.name.as_mut().filter(|_| self.is_shared(author)) {
+            *name = format!("{name} {}", author.pubkey.short());
+        }
+        shown
     }
 
     /// By which digits a reader names a post.
@@ -235,6 +262,21 @@ mod tests {
         assert!(seen.is_shared(&aya));
         seen.name(&author(2, "Taro"));
         assert!(!seen.is_shared(&aya));
+    }
+
+    #[test]
+    fn in_a_list_only_namesakes_get_their_digits() {
+        let people = [
+            author(1, "pi"),
+            author(2, "Pi"),
+            author(3, "raspberry-1"),
+            author(3, "raspberry-1"),
+            author(4, "raspberry-2"),
+        ];
+        let seen = Seen::of_namesakes(&people);
+        let names = people.iter().filter_map(|it| seen.tell_apart(it).name);
+        let expected = "pi 01010101, Pi 02020202, raspberry-1, raspberry-1, raspberry-2";
+        assert_eq!(Vec::from_iter(names).join(", "), expected);
     }
 
     #[test]

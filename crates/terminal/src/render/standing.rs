@@ -665,13 +665,15 @@ fn name_of(
     author: Option<&AuthorView>,
     peers: &[PeerView],
 ) -> String {
-    let Some(name) = author.and_then(|author| author.name.as_deref()) else {
+    let Some(author) = author.filter(|author| author.name.is_some()) else {
         return named(&peer.short(), peers);
     };
     let in_step = topic.in_step.iter().map(|device| &device.author);
     let all = in_step.chain(topic.out_of_step.iter().map(|device| &device.author));
-    let name = text::one_line(name);
-    if all.filter(|other| other.as_ref() == author).count() > 1 {
+    let all = Vec::from_iter(all.flatten());
+    let seen = super::Seen::of_namesakes(all.iter().copied());
+    let name = super::devices::person_name(&seen.tell_apart(author));
+    if all.iter().filter(|other| **other == author).count() > 1 {
         format!("{name} ({})", peer.short())
     } else {
         name

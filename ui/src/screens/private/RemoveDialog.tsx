@@ -10,7 +10,7 @@ import { Name } from "../../components/Name";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
 import { invitedBy } from "../../domain/changes";
-import { isolated, nameOf, shortId } from "../../domain/names";
+import { isolated, shortId } from "../../domain/names";
 import type { Person } from "../../domain/presence";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
@@ -63,7 +63,7 @@ function Removal({ topic, person, persons, hindrance, onClose }: RemovalProps) {
   const hasSharedSecret = useTopic(topic)?.has_shared_secret === true;
   const { isBusy, error, ask } = useAsking({ keepsError: true });
   const { author } = person;
-  const name = isolated(nameOf(author));
+  const name = called(author, t);
   const invites = roster?.invites ?? [];
   const inviter = invitedBy(author.pubkey, roster?.log ?? []);
   const since = moment(person.since, Date.now(), language).date;

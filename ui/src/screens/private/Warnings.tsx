@@ -7,6 +7,7 @@ import { useText, type Text } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { MemberWarning } from "../../ipc/bindings";
 import { useDevices } from "../../stores/devices/devices";
+import { useNicknames } from "../../stores/people/contacts";
 import { useRosterOf } from "../../stores/private/roster";
 import { useUndelivered } from "../../stores/private/undelivered";
 import { useView } from "../../stores/app/view";
@@ -16,6 +17,7 @@ import { called } from "./usePersons";
 
 export function Warnings({ topic }: { topic: string }) {
   const t = useText();
+  useNicknames();
   const { stillIn, sent } = t.devices;
   const isHere = (one: { topic_id: string }) => one.topic_id === topic;
   const devices = useDevices(({ view }) => view?.checklist.still_in) ?? [];

@@ -9,6 +9,7 @@ import { made } from "../../ipc/mock/posts";
 import type { CommandName } from "../../ipc/transport";
 import { useDevices } from "../../stores/devices/devices";
 import { useTickets } from "../../stores/private/invites";
+import { useContacts } from "../../stores/people/contacts";
 import { useRoster } from "../../stores/private/roster";
 import { useTopics } from "../../stores/topics/topics";
 import { byPencil, composer, openApp, postWith, topics } from "../../testing/app";
@@ -105,6 +106,22 @@ describe("a private topic", () => {
     expect(screen.queryByRole("article", { name: /was removed by/ })).toBeNull();
     await user.click(panelLink("Member history"));
     expect(screen.getByRole("dialog").textContent).toMatch(/No effect: .?Mika.* removed/);
+  });
+
+  it("tells namesakes apart in a warning", async () => {
+    const { mock } = await openHomelab();
+    const roster = mock.world.rosters.get(NAME);
+    if (roster === undefined) throw new Error("the mock has this topic");
+    const twins = [KEN, { ...MINATO, name: KEN.name }];
+    roster.warnings = [{ what: "invite_reused", members: twins }];
+    await act(() => useRoster.getState().load(topicId(NAME)));
+    const contacts = twins.map(
+      (author) =>
+        [author.pubkey, { author, nickname: null, is_known: true, has_namesake: true }] as const,
+    );
+    act(() => useContacts.setState({ contacts: new Map(contacts) }));
+    const warning = screen.getByText(/joined with an invite for one person/);
+    for (const { npub } of twins) expect(warning).toHaveTextContent(`…${npub.slice(-4)}`);
   });
 
   it("warns after a loss, and lets an owner who was alone end her wait", async () => {

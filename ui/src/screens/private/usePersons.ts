@@ -5,6 +5,7 @@ import { isolated, nameOf, shortId } from "../../domain/names";
 import type { Text } from "../../i18n";
 import type { AuthorView, TopicView } from "../../ipc/bindings";
 import { useApp } from "../../stores/app/app";
+import { useContacts } from "../../stores/people/contacts";
 import { useMembers } from "../../stores/people/members";
 import { usePresence } from "../../stores/people/presence";
 import { useRosterOf } from "../../stores/private/roster";
@@ -33,8 +34,13 @@ export function deviceName(person: Person, device: Device, t: Text): string {
 }
 
 /** A person in a sentence. */
-export const called = (author: AuthorView | null, t: Text): string =>
-  author === null ? t.private.somebody : isolated(nameOf(author));
+export function called(author: AuthorView | null, t: Text): string {
+  if (author === null) return t.private.somebody;
+  const name = isolated(nameOf(author));
+  // A namesake gets the end of their key, as in the list of members.
+  const hasNamesake = useContacts.getState().contacts?.get(author.pubkey)?.has_namesake === true;
+  return hasNamesake ? `${name} …${author.npub.slice(-4)}` : name;
+}
 
 /** A person who may be an impostor, with the start of their key as the terminal and their own settings show it. */
 export const calledWithKey = (author: AuthorView): string =>

@@ -61,7 +61,11 @@ pub async fn list(args: &ProfileArgs, topic: &str, all: bool) -> Result<(), Fail
     with_topic(args, topic, async |access, console, topic| {
         let client = access.client();
         let invites = client.list_invites(topic, all).await?;
-        let render = console.render(client.author());
+        let mut render = console.render(client.author());
+        let members = client.members(topic).await?;
+        // Somebody who used an invite may have been removed since.
+        let guests = invites.iter().flat_map(|invite| &invite.used_by);
+        render.seen = render::Seen::of_namesakes(super::list_people(&members).chain(guests));
         let shown = json!({ "invites": invites });
         console.answer(&shown, |_| render.invites(&invites, client.now()))
     })

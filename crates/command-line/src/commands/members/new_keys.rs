@@ -33,10 +33,10 @@ pub async fn confirm(args: &ProfileArgs, options: &ConfirmArgs) -> Result<(), Fa
     }
     with_topic(args, &options.topic, async |access, console, topic| {
         let client = access.client();
-        let members = client.members(topic).await?.members;
-        let people = members.into_iter().map(|member| member.author);
+        let view = client.members(topic).await?;
+        let people = view.members.iter().map(|member| member.author.clone());
         let person = person_among(client, people, topic, &options.person)?;
-        let who = shown(&person);
+        let who = super::shown_among(&person, &view);
         let words = if options.words.is_empty() {
             ask(say!(
                     "Type the five words only if you know the voice of {who}. A thief can write in their name.\nwords: ",
