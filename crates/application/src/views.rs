@@ -420,8 +420,8 @@ pub struct PostView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub parent: Option<ParentView>,
-    /// How many people have received it, if it was written on this device. A subscription's `post` event never has this
-    /// field.
+    /// How many people have received it with its latest edit or deletion, if this device wrote that last version. A
+    /// subscription's `post` event never has this field.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub delivery: Option<DeliveryView>,

@@ -49,7 +49,11 @@ use kukuri_application::{
 use kukuri_domain::{AuthorId, SignedEvent, TopicName, UnixMs};
 use kukuri_node::config::KeyView;
 
-use crate::{delivery::mark_of_post, language::say, screen, text};
+use crate::{
+    delivery::{mark, mark_of_post},
+    language::say,
+    screen, text,
+};
 use figures::table;
 
 pub use backups::{
@@ -161,10 +165,12 @@ impl<Tz: TimeZone> Render<Tz> {
         };
         let (shown, left_out) = self.text_of(post, whom, content, columns);
         let shown = match delivery.filter(|_| post.author.pubkey == self.own && !post.is_doubtful) {
+            Some(delivery) if post.deleted_at.is_some() => {
+                with_state(&shown, &mark(delivery), columns)
+            }
             Some(delivery) => with_state(&shown, &mark_of_post(&post.event, delivery), columns),
             None if post.is_undelivered => {
-                let mark = say!("not delivered", "届いていません");
-                with_state(&shown, &mark, columns)
+                with_state(&shown, &say!("not delivered", "届いていません"), columns)
             }
             None => shown,
         };

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import type { DeliveryView, FileView, PostView } from "../ipc/bindings";
-import { AYA } from "../ipc/mock/people";
+import { AYA, KEN } from "../ipc/mock/people";
 import { made } from "../ipc/mock/posts";
-import { leavesFilesBehind, showsMark, unansweredIn } from "./delivery";
+import { leavesFilesBehind, readersOf, showsMark, unansweredIn } from "./delivery";
 
 const WAITING: DeliveryView = {
   reach: "waiting",
@@ -39,4 +39,26 @@ it("files keep kukuri running only until somebody has them", () => {
   const files = [{ n: 1 } as FileView];
   const posts = [{ ...inMailbox, files }, { ...arrived, files }, inMailbox];
   expect(posts.map(leavesFilesBehind)).toEqual([true, false, false]);
+});
+
+const iso = (at: number) => new Date(at).toISOString();
+const edited = { ...own(500, {}), edited: { id: "edit", text: "new", at: iso(4000) } };
+
+it("an edit or a deletion waits from its own time, also above an answer", () => {
+  const deleted = { ...own(500, {}), deleted_at: iso(4000) };
+  for (const post of [edited, deleted]) {
+    expect(showsMark(post, undefined)).toBe(true);
+    expect(unansweredIn([post, made(KEN, 1000, "ok")], AYA.pubkey)).toMatchObject({
+      waiting: post.event.id,
+      waitingSince: 4000,
+    });
+  }
+  const delivered = { ...own(500, { reach: "everybody" }), deleted_at: iso(4000) };
+  expect(showsMark(delivered, undefined)).toBe(false);
+});
+
+it("an edited post is read only once its edit is", () => {
+  const readers = (until: number) =>
+    readersOf([edited], AYA.pubkey, [{ topic_id: "", person: KEN.pubkey, until: iso(until) }]).size;
+  expect([readers(3999), readers(4000)]).toEqual([0, 1]);
 });

@@ -9,8 +9,19 @@ export type Mark = Reach | "mailbox";
 export const markOf = ({ reach, is_in_mailbox }: DeliveryView): Mark =>
   reach === "waiting" && is_in_mailbox === true ? "mailbox" : reach;
 
-const markOn = (post: PostView | undefined): Mark | undefined =>
-  post?.deleted_at === null && post.delivery !== undefined ? markOf(post.delivery) : undefined;
+/** A deletion shows its mark only until it has arrived. */
+export function markOn(post: PostView | undefined): Mark | undefined {
+  if (post?.delivery === undefined) return undefined;
+  const { reach, people } = post.delivery;
+  const hasArrived = reach === (people === null ? "somebody" : "everybody") || people === 0;
+  return post.deleted_at !== null && hasArrived ? undefined : markOf(post.delivery);
+}
+
+/** When a post got its present form: by its deletion, its latest edit, or its writing. */
+export function changedAt(post: PostView): number {
+  const at = post.deleted_at ?? post.edited?.at;
+  return Math.max(writtenAt(post), at === undefined ? 0 : Date.parse(at));
+}
 
 /** Whether a post is in the mailbox, which takes no files, and nobody else has its files. */
 export const leavesFilesBehind = (post: PostView): boolean =>
@@ -31,27 +42,31 @@ export type Unanswered = {
   inMailbox: string | null;
   /** The id of the last one that waits on this device. */
   waiting: string | null;
-  /** When the first one that waits was written. */
+  /** When the one that has waited longest was written or changed. */
   waitingSince: number | null;
 };
 
-/** Looks at the user's posts after the last post of anybody else. `posts` is oldest first. */
+/**
+ * Looks at the user's posts after the last post of anybody else, and at earlier ones whose edit or
+ * deletion has not arrived. `posts` is oldest first.
+ */
 export function unansweredIn(posts: readonly PostView[], own: string): Unanswered {
-  const mine = posts.slice(posts.findLastIndex((post) => post.event.pubkey !== own) + 1);
+  const answered = posts.findLastIndex((post) => post.event.pubkey !== own);
+  const mine = posts.filter((post, index) => index > answered || changedAt(post) > writtenAt(post));
   const waiting = mine.filter((post) => markOn(post) === "waiting");
-  const arrived = mine.findLast(
-    (post) => markOn(post) === "somebody" || markOn(post) === "everybody",
-  );
+  const arrived = posts
+    .slice(answered + 1)
+    .findLast((post) => markOn(post) === "somebody" || markOn(post) === "everybody");
   return {
     arrived: arrived?.event.id ?? null,
     inMailbox: mine.findLast((post) => markOn(post) === "mailbox")?.event.id ?? null,
     waiting: waiting.at(-1)?.event.id ?? null,
-    waitingSince: waiting[0] === undefined ? null : writtenAt(waiting[0]),
+    waitingSince: waiting.length === 0 ? null : Math.min(...waiting.map(changedAt)),
   };
 }
 
 export const hasRead = (mark: ReadView, post: PostView): boolean =>
-  writtenAt(post) <= Date.parse(mark.until);
+  post.deleted_at === null && changedAt(post) <= Date.parse(mark.until);
 
 /** The user's last post that each reader has read, by its id, with how many have read it. */
 export function readersOf(
@@ -61,9 +76,7 @@ export function readersOf(
 ): ReadonlyMap<string, number> {
   const readers = new Map<string, number>();
   for (const mark of marks) {
-    const last = posts.findLast(
-      (post) => post.event.pubkey === own && post.deleted_at === null && hasRead(mark, post),
-    );
+    const last = posts.findLast((post) => post.event.pubkey === own && hasRead(mark, post));
     if (last === undefined) continue;
     readers.set(last.event.id, marks.filter((one) => hasRead(one, last)).length);
   }

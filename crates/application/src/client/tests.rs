@@ -4,6 +4,7 @@
 
 mod arrivals;
 mod bots;
+mod changes;
 mod community;
 mod export;
 mod in_step;

@@ -1,9 +1,9 @@
 //! Asks the members of a private topic whether they have the user's posts, if they would not say so by themselves.
 //!
 //! A device that has stored a post confirms it with a *receipt*. Only gossip neighbours send receipts, and a device has
-//! about five. So in a larger family, the user would seldom see that everybody has a post. Sending a post therefore
-//! calls `expect`. A background task then asks the other online members in rounds, with growing pauses, until everybody
-//! has confirmed.
+//! about five. So in a larger family, the user would seldom see that everybody has a post. Sending, editing or deleting
+//! a post therefore calls `expect`. A background task then asks the other online members in rounds, with growing pauses,
+//! until everybody has confirmed.
 //!
 //! It must never ask in a public topic, nor ask a device that is not online.
 
@@ -14,7 +14,7 @@ use std::{
 };
 
 use futures_util::future::join_all;
-use kukuri_domain::{EventId, PeerId, TopicId, limits::IDS_PER_FRAME_MAX};
+use kukuri_domain::{EventId, PeerId, TopicId, UnixMs, event::Meaning, limits::IDS_PER_FRAME_MAX};
 use tokio::{
     sync::Notify,
     time::{Instant, timeout_at},
@@ -23,7 +23,7 @@ use tokio::{
 use crate::{
     Failure,
     engine::{Engine, Ports, lock, members},
-    ports::{Page, Receipt},
+    ports::{EventStore, OwnEvents, Page, Receipt, StoreError},
     views::MemberView,
 };
 
@@ -46,6 +46,26 @@ pub(crate) fn has_confirmed(member: &MemberView, receipts: &[Receipt]) -> bool {
             .iter()
             .any(|receipt| receipt.peer == device.peer_id)
     })
+}
+
+/// The deletion that this device wrote for a post that was deleted at this time. `None` if another device wrote it.
+pub(crate) async fn find_own_deletion(
+    store: &dyn EventStore,
+    topic: TopicId,
+    post: EventId,
+    deleted_at: UnixMs,
+) -> Result<Option<EventId>, StoreError> {
+    let query = OwnEvents {
+        written: deleted_at..UnixMs(deleted_at.0.saturating_add(1)),
+        also: BTreeSet::new(),
+        are_small_copies: false,
+        bytes_max: CHECKED_BYTES_MAX,
+    };
+    let events = store.own_events(topic, query).await?;
+    let deletion = events.iter().find(
+        |event| matches!(event.meaning(), Meaning::Deletion { targets } if targets.contains(&post)),
+    );
+    Ok(deletion.map(|event| event.id()))
 }
 
 /// Collects the receipts that do not come by themselves. Cheap to clone.
@@ -134,9 +154,17 @@ impl Confirmations {
             author: Some(me),
             ..Page::newest(IDS_PER_FRAME_MAX as u32)
         };
-        let mut posts = store.posts(id, page, me).await?;
-        posts.retain(|post| post.deleted_at.is_none());
-        let ids = Vec::from_iter(posts.iter().map(|post| post.event.id()));
+        let mut ids = Vec::new();
+        let posts = store.posts(id, page, me).await?;
+        for post in posts {
+            if let Some(at) = post.deleted_at {
+                ids.extend(find_own_deletion(store.as_ref(), id, post.event.id(), at).await?);
+            } else {
+                ids.push(post.event.id());
+                ids.extend(post.edited.map(|edit| edit.id));
+            }
+        }
+        ids.truncate(IDS_PER_FRAME_MAX);
         let receipts = store.receipts(id, ids, u32::MAX).await?;
         let neighbours = BTreeSet::from_iter(topic.peers().await?.into_iter().map(|peer| peer.id));
         let people = self.engine.presence().view().await?.people;

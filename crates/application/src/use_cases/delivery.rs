@@ -6,13 +6,15 @@
 //!
 //! An event that was only sent must never count as delivered, and neither does a receipt from the user's own device.
 //!
-//! An event with files counts as delivered to a device only once that device has the files too.
+//! An event with files counts as delivered to a device only once that device has the files too. An edited post counts
+//! only with its latest edit, and for a deleted post only the deletion counts. If another of the user's devices wrote
+//! that latest change, this one has no receipts for it, and shows no delivery.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{
     AuthorId, EventId, PeerId, SignedEvent, TopicId, TopicRef, UnixMs,
-    event::{Meaning, Reply},
+    event::{Meaning, Reply, is_post},
     topic::Visibility,
 };
 use tokio::sync::OnceCell;
@@ -21,16 +23,17 @@ use crate::{
     Failure,
     engine::{
         Roster, members,
-        talks::{Talk, all_talks},
+        talks::{Talk, all_talks, first_messages::Message},
     },
-    ports::{FileKey, Receipt, StoredGroup},
+    ports::{FileKey, PostState, Receipt, StoredGroup},
     use_cases::{
+        confirmations::find_own_deletion,
         context::{Local, Running, Stored},
         devices::removed_endpoints,
         files::Claims,
         scope::Scope,
     },
-    views::{DeliveryView, ReceiptsView, RecipientView},
+    views::{DeliveryView, PostView, ReceiptsView, RecipientView},
 };
 
 /// The most receipts that are read for an event of a public topic. It is more than one person has devices, so a receipt
@@ -65,9 +68,20 @@ struct Held {
     answered_by: BTreeSet<AuthorId>,
     /// Whether the event waits at a Nostr relay for members who are offline.
     is_in_mailbox: bool,
+    /// To how many devices it was sent, and how many have it. It is set only for an edited or deleted post.
+    changed_state: Option<PostState>,
 }
 
 impl Held {
+    /// Narrows the evidence for an edit to the devices that also have its post.
+    fn require_post(&mut self, post: Held) {
+        let has_post = |peer| post.receipts.iter().any(|it| it.peer == peer);
+        self.receipts.retain(|receipt| has_post(receipt.peer));
+        // A post that members have confirmed leaves the mailbox after a while.
+        self.is_in_mailbox &= post.is_in_mailbox || !post.receipts.is_empty();
+        self.unconfirmed = post.unconfirmed;
+    }
+
     /// Whether these devices still have the event's files: `Ok` if one has confirmed it, otherwise `Err` with the time
     /// since which none has. `None` if there are no devices.
     fn confirmation(&self, holders: impl Iterator<Item = PeerId>) -> Option<Result<(), UnixMs>> {
@@ -98,28 +112,95 @@ impl<'a> Deliveries<'a> {
         }
     }
 
-    /// The delivery state of each of these events. Events that were not written on this device are left out.
-    pub(crate) async fn of(
+    /// Sets the `delivery` of these own posts, and the `state` of those that were edited or deleted.
+    pub(crate) async fn add_to(
         &self,
         topic: TopicId,
-        events: Vec<SignedEvent>,
-    ) -> Result<BTreeMap<EventId, DeliveryView>, Failure> {
-        let mut deliveries = BTreeMap::new();
-        if events.is_empty() {
-            return Ok(deliveries);
+        mut posts: Vec<&mut PostView>,
+    ) -> Result<(), Failure> {
+        if posts.is_empty() {
+            return Ok(());
         }
         let recipients = self.recipients(topic).await?;
         let limit = match recipients {
             Some(_) => u32::MAX,
             None => PUBLIC_RECEIPTS_MAX,
         };
-        let mut all = self.receipts_of(topic, &events, limit).await?;
-        self.add_answers(topic, recipients.as_ref(), &mut all)
+        let shown = Vec::from_iter(posts.iter().map(|post| &**post));
+        let mut all = self
+            .gather_evidence(topic, &shown, recipients.as_ref(), limit)
             .await?;
-        for (id, held) in all {
-            deliveries.insert(id, self.count(recipients.as_ref(), &held).await?);
+        for post in &mut posts {
+            if let Some(held) = all.remove(&post.event.id()) {
+                post.delivery = Some(self.count(recipients.as_ref(), &held).await?);
+                post.state = held.changed_state.unwrap_or(post.state);
+            } else if post.edited.is_some() || post.deleted_at.is_some() {
+                post.state = PostState::default();
+            }
         }
-        Ok(deliveries)
+        Ok(())
+    }
+
+    /// Collects the evidence for each post whose latest change was written on this device.
+    async fn gather_evidence(
+        &self,
+        topic: TopicId,
+        posts: &[&PostView],
+        recipients: Option<&Recipients>,
+        limit: u32,
+    ) -> Result<BTreeMap<EventId, Held>, Failure> {
+        let store = self.stored.store.as_ref();
+        let events = Vec::from_iter(posts.iter().map(|post| post.event.clone()));
+        let mut all = self.receipts_of(topic, &events, limit).await?;
+        // Maps the id of each latest change to its post, and to the evidence for that post if it is still needed.
+        let mut changes = BTreeMap::new();
+        for post in posts {
+            let id = post.event.id();
+            if let Some(at) = post.deleted_at {
+                all.remove(&id);
+                let deletion = find_own_deletion(store, topic, id, at).await?;
+                changes.extend(deletion.map(|deletion| (deletion, (*post, None))));
+            } else if let Some(edit) = &post.edited {
+                changes.insert(edit.id, (*post, all.remove(&id)));
+            }
+        }
+        // An answer proves nothing of a change, so only the unchanged posts are left here.
+        self.add_answers(topic, recipients, &mut all).await?;
+        if changes.is_empty() {
+            return Ok(all);
+        }
+        let stored = store.get(topic, changes.keys().copied().collect()).await?;
+        let events = Vec::from_iter(stored.iter().map(|stored| stored.event.clone()));
+        let mut of_changes = self.receipts_of(topic, &events, limit).await?;
+        let first_messages = self.list_deposited_messages(topic).await;
+        for change in stored {
+            let id = change.event.id();
+            let Some((mut held, (post, of_post))) = of_changes.remove(&id).zip(changes.remove(&id))
+            else {
+                continue;
+            };
+            let mut state = change.state;
+            if let Some(of_post) = of_post {
+                // Until a direct message has opened, the edit travels as the new text of a first message.
+                let edited = Message::new(post.event.order().at(), post.text(), 0);
+                held.is_in_mailbox |= first_messages
+                    .iter()
+                    .any(|it| it.at == edited.at && it.text == edited.text);
+                held.require_post(of_post);
+                state.held_by = state.held_by.min(post.state.held_by);
+            }
+            held.changed_state = Some(state);
+            all.insert(post.event.id(), held);
+        }
+        Ok(all)
+    }
+
+    /// The user's first messages in a direct message that wait in a mailbox.
+    async fn list_deposited_messages(&self, topic: TopicId) -> Vec<Message> {
+        match &self.stored.mailboxes {
+            Some(mailboxes) => mailboxes.list_deposited_messages(topic).await,
+            None => Vec::new(),
+        }
     }
 
     /// The delivery of an event that was written a moment ago, and has no receipts yet.
@@ -137,11 +218,17 @@ impl<'a> Deliveries<'a> {
         let (_, source) = self.stored.resolve_source(topic, Scope::Plain).await?;
         let found = self.stored.locate_event(&source, id).await?;
         let (topic, _) = found.ok_or_else(|| Failure::no_event(id))?;
-        let stored = self.stored.store.get(topic, vec![id]).await?;
-        let events = Vec::from_iter(stored.into_iter().map(|stored| stored.event));
-        let mut receipts = self.receipts_of(topic, &events, u32::MAX).await?;
+        let store = &self.stored.store;
+        let me = self.stored.profile.author;
+        let post = match store.posts_by_id(topic, vec![id], me).await?.pop() {
+            Some(post) => Some(PostView::from(post)),
+            // Any other event, such as a reaction, is judged like a post that was never changed.
+            None => (store.get(topic, vec![id]).await?.pop())
+                .map(|stored| PostView::bare(stored.event, stored.received_at, stored.state)),
+        };
         let people = self.recipients(topic).await?;
-        self.add_answers(topic, people.as_ref(), &mut receipts)
+        let mut receipts = self
+            .gather_evidence(topic, &Vec::from_iter(&post), people.as_ref(), u32::MAX)
             .await?;
         // The event was not written on this device, so there are no receipts for it.
         let Some(held) = receipts.remove(&id) else {
@@ -151,12 +238,14 @@ impl<'a> Deliveries<'a> {
             });
         };
         let delivery = Some(self.count(people.as_ref(), &held).await?);
+        let readers = self.list_readers(topic, post.as_ref()).await?;
         let mut recipients = Vec::new();
         for (person, endpoints) in people.unwrap_or_default() {
             let first = first_receipt(&held.receipts, &endpoints);
             recipients.push(RecipientView {
                 author: self.stored.get_profile(person).await?.author,
                 has_it: first.is_some() || held.answered_by.contains(&person),
+                has_read: readers.contains(&person),
                 at: first.flatten(),
             });
         }
@@ -165,6 +254,23 @@ impl<'a> Deliveries<'a> {
             delivery,
             recipients,
         })
+    }
+
+    /// The people whose read mark covers the present text of a post. Only a running node knows any.
+    async fn list_readers(
+        &self,
+        topic: TopicId,
+        post: Option<&PostView>,
+    ) -> Result<BTreeSet<AuthorId>, Failure> {
+        let post = post.filter(|post| is_post(post.event.kind()) && post.deleted_at.is_none());
+        let Some((node, post)) = self.node.zip(post) else {
+            return Ok(BTreeSet::new());
+        };
+        let edited_at = post.edited.as_ref().map(|edit| edit.at);
+        let changed_at = post.event.order().at().max(edited_at.unwrap_or_default());
+        let marks = node.engine.presence().view().await?.read.into_iter();
+        let covering = marks.filter(|mark| mark.topic_id == topic && mark.until >= changed_at);
+        Ok(covering.map(|mark| mark.person).collect())
     }
 
     /// Collects the evidence for each event that was written on this device: its receipts, and whether it is in a

@@ -1,21 +1,19 @@
 //! Lists the posts from this device in a private topic that some member has not confirmed, and who is missing.
 //!
-//! A member confirms a post with a receipt from one of their devices. Front ends show this list so that the user knows
-//! what has not arrived, for example before leaving the topic. The receipt of a removed device must never count there,
-//! because that device may be with a thief.
+//! A member confirms a post, and its latest edit, with a receipt from one of their devices. Front ends show this list so
+//! that the user knows what has not arrived, for example before leaving the topic. The receipt of a removed device must
+//! never count there, because that device may be with a thief.
 //!
 //! For monitoring, it also says how long this device's writes in any topic have waited for their first receipt.
 
 use std::{cmp::Reverse, collections::BTreeSet};
 
-use kukuri_domain::{
-    SignedEvent, TopicId, TopicRef, UnixMs, event::is_post, limits::UNCONFIRMED_LIFE_MS,
-};
+use kukuri_domain::{TopicId, TopicRef, UnixMs, event::Meaning, limits::UNCONFIRMED_LIFE_MS};
 
 use crate::{
     Failure,
     engine::members,
-    ports::OwnEvents,
+    ports::{OwnEvents, StoredPost},
     use_cases::{
         confirmations::{CHECKED_BYTES_MAX, has_confirmed},
         context::Running,
@@ -58,10 +56,13 @@ impl Running {
             are_small_copies: false,
             bytes_max: CHECKED_BYTES_MAX,
         };
-        let mut events = store.own_events(topic, query).await?;
-        events.retain(|event| is_post(event.kind()));
-        let ids = Vec::from_iter(events.iter().map(SignedEvent::id));
-        let receipts = store.receipts(topic, ids.clone(), u32::MAX).await?;
+        let events = store.own_events(topic, query).await?;
+        let ids = events.iter().filter_map(|event| match event.meaning() {
+            Meaning::Post { .. } => Some(event.id()),
+            Meaning::Edit { target, .. } => Some(target),
+            _ => None,
+        });
+        let ids = Vec::from_iter(BTreeSet::from_iter(ids));
         let roster = self.engine.roster(topic).await?.unwrap_or_default();
         let mut others = members::members(&roster).members;
         others.retain(|member| member.author.pubkey != me);
@@ -71,11 +72,18 @@ impl Running {
         let mut posts = store.posts_by_id(topic, ids, me).await?;
         posts.retain(|post| post.deleted_at.is_none());
         posts.sort_by_key(|post| Reverse(post.event.order()));
+        let parts_of = |post: &StoredPost| {
+            let edit = post.edited.as_ref().map(|edit| edit.id);
+            [post.event.id()].into_iter().chain(edit)
+        };
+        let parts = posts.iter().flat_map(parts_of).collect();
+        let receipts = store.receipts(topic, parts, u32::MAX).await?;
         let messages = posts.iter().filter_map(|post| {
-            let receipts = receipts.get(&post.event.id())?;
+            // Only what was written on this device has a list of receipts.
+            let lists = Vec::from_iter(parts_of(post).filter_map(|id| receipts.get(&id)));
             let lacking = others
                 .iter()
-                .filter(|member| !has_confirmed(member, receipts));
+                .filter(|member| !lists.iter().all(|list| has_confirmed(member, list)));
             let lacking = Vec::from_iter(lacking.map(|member| member.author.clone()));
             (!lacking.is_empty()).then(|| UnconfirmedMessage {
                 id: post.event.id(),

@@ -56,8 +56,9 @@ impl Local {
         {
             // List the late posts before they are marked, so that the other members can be told that they were read.
             let late = node.list_late_private_posts(&topic).await?;
-            topic.mark_read(order, seen).await?;
-            return node.share_read_marks(&topic, order, late).await;
+            topic.mark_read(order, seen.clone()).await?;
+            let seen = seen.as_deref();
+            return node.share_read_marks(&topic, order, late, seen).await;
         }
         for id in [source.shown()].into_iter().chain(source.other()) {
             stored.store.mark_read(id, order, seen.clone()).await?;

@@ -22,7 +22,7 @@ pub enum Reach {
 }
 
 /// How many people have received one of the user's posts. A person has it when one of their devices confirms it, or
-/// when they have replied or reacted to it.
+/// when they have replied or reacted to it. After an edit or a deletion, they must have confirmed that change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct DeliveryView {
@@ -101,6 +101,10 @@ pub struct RecipientView {
     pub author: AuthorView,
     /// Whether one of their devices has confirmed it.
     pub has_it: bool,
+    /// Whether their read mark covers the post and its latest edit. Absent if not.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub has_read: bool,
     /// When the first of their devices confirmed it. `None` if none has, or if an older version stored the receipt.
     #[serde(with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]

@@ -56,7 +56,7 @@ pub struct ReadView {
     pub topic_id: TopicId,
     /// Who.
     pub person: AuthorId,
-    /// When the newest post that they have read was written.
+    /// When the newest post or edit that they have read was written.
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub until: UnixMs,

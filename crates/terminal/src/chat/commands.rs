@@ -117,13 +117,17 @@ impl Chat {
                 let (id, text) = with_id(name, rest)?;
                 let post = self.post_called(id, Some(self.client.author())).await?;
                 let text = needed(&format!("{name} {id}"), text)?;
-                self.client.edit(&self.topic, post.event.id(), text).await?;
+                let sent = self.client.edit(&self.topic, post.event.id(), text).await?;
+                self.follow_change(sent.id, post.event.id(), sent.state)
+                    .await;
             }
             "/delete" => {
                 let (id, _) = with_id(name, rest)?;
                 let post = self.post_called(id, Some(self.client.author())).await?;
-                self.client.delete(&self.topic, post.event.id()).await?;
+                let sent = self.client.delete(&self.topic, post.event.id()).await?;
                 self.remark(&render::deleted_post(&post));
+                self.follow_change(sent.id, post.event.id(), sent.state)
+                    .await;
                 self.output.print(&render::deletion_limits());
             }
             "/show" => {

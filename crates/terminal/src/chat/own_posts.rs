@@ -19,6 +19,8 @@ const SETTLE: Duration = Duration::from_secs(1);
 #[derive(Debug, Default)]
 pub(super) struct OwnPosts {
     posts: HashMap<EventId, OwnPost>,
+    /// The edits and deletions that are not handed over, each with the post that it changes.
+    changes: HashMap<EventId, (EventId, Delivery)>,
 }
 
 #[derive(Debug)]
@@ -50,6 +52,30 @@ impl OwnPosts {
 
     pub(super) fn event(&self, id: EventId) -> Option<&SignedEvent> {
         self.posts.get(&id).map(|post| &post.event)
+    }
+
+    /// The post that an awaited edit or deletion changes.
+    pub(super) fn changed_post(&self, change: EventId) -> Option<EventId> {
+        self.changes.get(&change).map(|(post, _)| *post)
+    }
+
+    /// Records how far the latest edit or deletion of a post has come. Returns whether that is worth a line: it waits
+    /// for a member, or has waited and is now handed over.
+    pub(super) fn record_change(&mut self, change: EventId, post: EventId, now: Delivery) -> bool {
+        let before = self.changes.remove(&change).map(|(_, before)| before);
+        self.changes.retain(|_, (other, _)| *other != post);
+        if !now.is_handed_over() {
+            self.changes.insert(change, (post, now));
+        }
+        match before {
+            Some(before) => before.state.sent_to == 0 && now.is_handed_over(),
+            None => now.state.sent_to == 0,
+        }
+    }
+
+    fn deliveries(&self) -> impl Iterator<Item = Delivery> {
+        let changes = self.changes.values().map(|(_, delivery)| *delivery);
+        self.posts.values().map(|post| post.delivery).chain(changes)
     }
 
     /// A post came further; `is_shown` when the screen says so already.
@@ -96,25 +122,22 @@ impl OwnPosts {
         }
     }
 
-    /// Whether every post is with another member, or in the mailbox.
+    /// Whether every post and change is with another member, or in the mailbox.
     pub(super) fn are_handed_over(&self) -> bool {
-        self.posts
-            .values()
-            .all(|post| post.delivery.is_handed_over())
+        self.deliveries().all(Delivery::is_handed_over)
     }
 
     /// What is to be said at the end about posts that nobody confirmed.
     pub(super) fn what_is_open(&self) -> Option<String> {
         let open: Vec<PostState> = self
-            .posts
-            .values()
-            .filter(|post| !post.delivery.is_handed_over())
-            .map(|post| post.delivery.state)
+            .deliveries()
+            .filter(|delivery| !delivery.is_handed_over())
+            .map(|delivery| delivery.state)
             .collect();
         let unsent = open.iter().filter(|state| state.sent_to == 0).count() as u64;
         let unconfirmed = open.len() as u64 - unsent;
         let mut parts = Vec::new();
-        let has_mailbox = self.posts.values().any(|post| post.delivery.has_mailbox);
+        let has_mailbox = self.deliveries().any(|delivery| delivery.has_mailbox);
         if unsent > 0 && has_mailbox {
             let posts = render::counted::posts(unsent);
             parts.push(say!(

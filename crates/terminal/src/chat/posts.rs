@@ -165,6 +165,10 @@ impl Chat {
                 Change::Deleted => self.render.deleted_since(post),
             };
             self.output.print(&line);
+            if matches!(change, Change::Text) && self.output.is_terminal() {
+                self.mark_read_at
+                    .get_or_insert_with(|| Instant::now() + MARK_READ_AFTER);
+            }
         }
         if let rest @ 1.. = changes.len().saturating_sub(CHANGES_TOLD_MAX) {
             let posts = render::counted::other_posts(rest as u64);
@@ -246,7 +250,23 @@ impl Chat {
         self.output.print(&line);
     }
 
+    /// Follows the edit or deletion `id` of a post, and says so if it has to wait.
+    pub(super) async fn follow_change(&mut self, id: EventId, post: EventId, state: PostState) {
+        let delivery = Delivery::of(&self.client, &self.topic, id, state, self.mailbox.is_on).await;
+        if self.own.record_change(id, post, delivery) {
+            self.remark(&say!(
+                "your change to {id}: {state}",
+                "{id} への変更: {state}",
+                id = post.short(),
+                state = delivery.sentence()
+            ));
+        }
+    }
+
     pub(super) async fn record_state(&mut self, id: EventId, state: PostState) {
+        if let Some(post) = self.own.changed_post(id) {
+            return self.follow_change(id, post, state).await;
+        }
         let Some(event) = self.own.event(id).cloned() else {
             return;
         };

@@ -118,6 +118,7 @@ pub(super) fn rendered() -> String {
     let recipient = |at: Option<UnixMs>| RecipientView {
         author: author(None),
         has_it: at.is_some(),
+        has_read: at.is_some(),
         at,
     };
     let receipts = ReceiptsView {

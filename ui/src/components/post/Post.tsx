@@ -9,6 +9,7 @@ import {
   type MouseEvent,
 } from "react";
 import { Bookmark, MessagesSquare, Reply } from "lucide-react";
+import { markOn } from "../../domain/delivery";
 import { boxOf, filesOf, isPicture, urlsOf } from "../../domain/files";
 import { isEarlier, isOwnPost } from "../../domain/moves";
 import { isNotes, isolated, nameOf } from "../../domain/names";
@@ -123,7 +124,8 @@ export const Post = memo(function Post(props: PostProps) {
   const isDeleted = post.deleted_at !== null;
   const isHidden = post.hidden_by !== undefined && !isOwn;
   const isBubble = look !== "row";
-  const delivery = isDeleted || post.is_doubtful === true ? undefined : post.delivery;
+  const delivery =
+    markOn(post) === undefined || post.is_doubtful === true ? undefined : post.delivery;
   const hasReplies = post.replies.count > 0 && look !== "talk";
   const classes = {
     post: true,

@@ -1,6 +1,6 @@
 // "edited", the time of a post, and the marks of its end and of who has it.
 import { Timer } from "lucide-react";
-import { markOf } from "../../domain/delivery";
+import { markOf, markOn } from "../../domain/delivery";
 import { writtenAt } from "../../domain/post";
 import { clock, fullTime } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
@@ -53,7 +53,7 @@ export function Stamp(props: StampProps) {
           <Timer size={12} strokeWidth={2} aria-hidden="true" />
         </span>
       )}
-      {props.hasMark && !isDeleted && delivery !== undefined ? (
+      {props.hasMark && markOn(post) !== undefined && delivery !== undefined ? (
         <button
           type="button"
           className="delivery"

@@ -10,7 +10,9 @@ import { useOutbox, type Change } from "../../stores/writing/outbox";
 function changed(post: PostView, { id, at, act }: Change, own: AuthorView): PostView {
   if (act.kind === "delete") return post;
   if (act.kind === "edit") {
-    return { ...post, edited: { id, text: act.text, at: new Date(at).toISOString() } };
+    // Nobody has the new text yet, so the mark of the old one must not stand beside it.
+    const { delivery: _delivery, ...rest } = post;
+    return { ...rest, edited: { id, text: act.text, at: new Date(at).toISOString() } };
   }
   const reactions = withOwnReaction(post.reactions, act.content, act.isOn ? id : null, own);
   return { ...post, reactions };

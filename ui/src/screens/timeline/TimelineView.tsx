@@ -136,6 +136,9 @@ export function TimelineView({ topic, own }: TimelineProps) {
     topic: id,
     own: own.pubkey,
     newest: isAtNewest ? newestPost : undefined,
+    edits: posts
+      .map(({ event, edited }) => (event.pubkey === own.pubkey ? "" : (edited?.id ?? "")))
+      .join(""),
     isCovered: isHidden,
     endsAhead,
     onScreen,

@@ -23,6 +23,8 @@ type Reading = {
   own: string;
   /** The newest post, if it is on screen. */
   newest: PostView | undefined;
+  /** The ids of the others' edits in the timeline, in one string. An edit on screen is read anew. */
+  edits: string;
   /** Whether something else hides the posts. */
   isCovered: boolean;
   /** Whether posts that are dated ahead stand below the newest, and may push it off the screen. */
@@ -36,6 +38,7 @@ export function useMarkRead({
   topic,
   own,
   newest,
+  edits,
   isCovered,
   endsAhead,
   onScreen,
@@ -64,7 +67,7 @@ export function useMarkRead({
     return () => {
       clearTimeout(timer);
     };
-  }, [topic, own, newest, isReading, endsAhead, onScreen]);
+  }, [topic, own, newest, edits, isReading, endsAhead, onScreen]);
   return useMarkPart(topic, isReading && newest === undefined);
 }
 

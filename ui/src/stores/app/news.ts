@@ -48,7 +48,12 @@ import { useRequests } from "../private/requests";
 import { useRoom } from "../files/room";
 import { useRoster } from "../private/roster";
 import { showWaitingInvite } from "../private/secrets";
-import { collectShownElsewhere, collectStale, hasOtherHolders } from "../posts/stale";
+import {
+  collectShownElsewhere,
+  collectStale,
+  hasChangeMoved,
+  hasOtherHolders,
+} from "../posts/stale";
 import { useThread } from "../posts/thread";
 import { useTimeline } from "../posts/timeline";
 import { useToasts, whileIn } from "./toasts";
@@ -291,7 +296,12 @@ function touchesLastPost(topic: string, news: TopicNews): boolean {
   const last = useTopics.getState().topics.find((one) => one.id === topic)?.last_post;
   if (last === undefined) return false;
   const { id } = last.event;
-  return news.changed.has(id) || news.states.has(id) || hasOtherHolders(last, news);
+  return (
+    news.changed.has(id) ||
+    news.states.has(id) ||
+    hasChangeMoved(last, news) ||
+    hasOtherHolders(last, news)
+  );
 }
 
 /**

@@ -1,6 +1,7 @@
 // Finds the posts on screen that events have outdated, and reads them again in batches. Events say that
 // something changed; only a read gives a post's reactions, its parent and who has it.
 import { create } from "zustand";
+import { markOn } from "../../domain/delivery";
 import { isPicture } from "../../domain/files";
 import { timerRevision } from "../../domain/timer";
 import { PAGE } from "../../domain/window";
@@ -61,6 +62,12 @@ export const hasOtherHolders = ({ delivery, files = [] }: PostView, news: TopicN
     return now.held_by !== file.held_by || now.unconfirmed_since !== file.unconfirmed_since;
   });
 
+/** Whether the edit or the deletion of an own post may have come further. The page knows no deletion's id. */
+export const hasChangeMoved = (post: PostView, { states }: TopicNews): boolean =>
+  post.deleted_at === null
+    ? post.edited !== null && states.has(post.edited.id)
+    : states.size > 0 && markOn(post) !== undefined;
+
 /** Call it after the stores have applied the news. */
 export function collectStale(topic: string, news: TopicNews): void {
   const { changed, states, files, hasOtherMembers } = news;
@@ -83,6 +90,7 @@ export function collectStale(topic: string, news: TopicNews): void {
   const stale = heldIn(topic).filter(
     (post) =>
       isStale(post) ||
+      hasChangeMoved(post, news) ||
       mayHaveCopies(post) ||
       mayHaveMissedTimer(post) ||
       hasOtherHolders(post, news),

@@ -1,7 +1,7 @@
 //! The requests that show which members of private topics are online, and that tell them when the user types or reads.
 //!
-//! A *read mark* tells an author that the user has read all their posts up to a time. A *late* post is one that arrived
-//! after the user had read past its position. It is still unread, so no read mark may cover it.
+//! A *read mark* tells an author that the user has read all their posts and edits up to a time. A *late* post is one
+//! that arrived after the user had read past its position. It is still unread, so no read mark may cover it.
 
 #[cfg(test)]
 mod tests;
@@ -73,11 +73,14 @@ impl Running {
     ///
     /// `were_late` lists the posts that were late and unread until now. What was read on another of the user's devices
     /// must never be shared from here, because that device has its own setting for sharing.
+    ///
+    /// `seen` lists the posts that were on the screen, or is `None` for all. Only their edits count as read.
     pub(crate) async fn share_read_marks(
         &self,
         topic: &TopicHandle,
         up_to: EventOrder,
         were_late: Vec<StoredPost>,
+        seen: Option<&[EventId]>,
     ) -> Result<(), Failure> {
         let Some(group) = topic.group() else {
             return Ok(());
@@ -111,11 +114,32 @@ impl Running {
         let beyond = late
             .get(PAGE_POSTS_MAX as usize - 1)
             .map(|last| last.event.order().at());
-        let marks = posts.iter().map(|post| ReadMark {
+        let mark = |post: &StoredPost, until| ReadMark {
             reader,
             author: post.event.author(),
-            until: post.event.order().at(),
-        });
+            until,
+        };
+        let mut edits: Vec<ReadMark> = Vec::new();
+        for post in &posts {
+            let is_seen = seen.is_none_or(|seen| seen.contains(&post.event.id()));
+            let edit = post.edited.as_ref().filter(|_| is_seen);
+            edits.extend(edit.map(|edit| mark(post, edit.at)));
+        }
+        if !edits.is_empty() {
+            // An edit can be later than posts after `up_to`, which are unread.
+            let store = &self.stored.store;
+            let from = EventOrder { id, ..up_to };
+            let later = store.posts_from(topic.keys().id, from, READ_POSTS, reader);
+            let later = later.await?;
+            let cut = later.get(READ_POSTS as usize - 1);
+            edits.retain(|edit| {
+                let next = later.iter().find(|it| it.event.author() == edit.author);
+                next.or(cut)
+                    .is_none_or(|it| edit.until < it.event.order().at())
+            });
+        }
+        let marks = posts.iter().map(|post| mark(post, post.event.order().at()));
+        let marks = marks.chain(edits);
         let is_true = |mark: &ReadMark| {
             let unread = first_unread.get(&mark.author).copied().or(beyond);
             unread.is_none_or(|unread| mark.until < unread)

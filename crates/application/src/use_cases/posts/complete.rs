@@ -116,21 +116,18 @@ impl Local {
         let deliveries = self.deliveries();
         for holder in [topic].iter().chain(&source.earlier) {
             let is_held = |post: &PostView| post.earlier_topic_id.unwrap_or(topic) == *holder;
-            let own = posts.iter().filter(|post| is_held(post));
-            let own = Vec::from_iter(own.map(|post| post.event.clone()));
-            let delivered = deliveries.of(*holder, own).await?;
-            for post in posts.iter_mut().filter(|post| is_held(post)) {
-                let delivery = delivered.get(&post.event.id()).copied();
-                if *holder == topic {
-                    post.delivery = delivery;
-                } else {
-                    // This post is in an earlier topic, where nothing is delivered any more. So it is never shown as on
-                    // its way. It is marked as undelivered if that topic had other members, and none has received it.
-                    let is_missed =
-                        |it: DeliveryView| it.reach == Reach::Waiting && it.people != Some(0);
-                    post.is_undelivered =
-                        post.deleted_at.is_none() && delivery.is_some_and(is_missed);
-                }
+            let own = posts.iter_mut().filter(|post| is_held(post));
+            let own = Vec::from_iter(own.map(|post| &mut **post));
+            deliveries.add_to(*holder, own).await?;
+        }
+        for post in posts {
+            if post.earlier_topic_id.is_some_and(|holder| holder != topic) {
+                // This post is in an earlier topic, where nothing is delivered any more. So it is never shown as on its
+                // way. It is marked as undelivered if that topic had other members, and none has received it.
+                let is_missed =
+                    |it: DeliveryView| it.reach == Reach::Waiting && it.people != Some(0);
+                let delivery = post.delivery.take();
+                post.is_undelivered = post.deleted_at.is_none() && delivery.is_some_and(is_missed);
             }
         }
         Ok(())

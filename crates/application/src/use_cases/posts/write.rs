@@ -55,6 +55,7 @@ impl Running {
             return Ok(sent);
         }
         let Posted { id, state, .. } = topic.edit(id, text).await?;
+        self.confirmations.expect(topic.keys().id);
         self.talks.send_first_messages_of(&topic).await;
         Ok(SentView { id, state })
     }
@@ -84,6 +85,7 @@ impl Running {
             return Ok(sent);
         }
         let Posted { id, state, .. } = topic.delete(id).await?;
+        self.confirmations.expect(topic.keys().id);
         self.talks.send_first_messages_of(&topic).await;
         // Remove the files that only the deleted post has used.
         if let Some(files) = &self.files {

@@ -52,7 +52,8 @@ impl Simulation {
             for shown in &post.files {
                 self.check_count(device, file, shown.availability)?;
             }
-            let Some(delivery) = post.delivery else {
+            // The mark of a deleted post is that of its deletion.
+            let Some(delivery) = post.delivery.filter(|_| post.deleted_at.is_none()) else {
                 continue;
             };
             let holders = self.other_holders(device, file);

@@ -199,7 +199,10 @@ impl Simulation {
             posts.sort_by_key(|(_, at)| *at);
             let newest = posts.iter().rev().take(SHOWN_POSTS_MAX);
             let posts = client.posts(by_id(topic), newest.map(|(id, _)| *id).collect());
-            for post in posts.await.expect("the node answers") {
+            let mut posts = posts.await.expect("the node answers");
+            // The mark of a changed post is that of its change, which the model does not follow.
+            posts.retain(|post| post.edited.is_none() && post.deleted_at.is_none());
+            for post in posts {
                 let key = (topic, post.event.id());
                 shown.deliveries.extend(post.delivery.map(|it| (key, it)));
             }
