@@ -23,6 +23,7 @@
 
 pub mod backup;
 pub mod browsers;
+pub(crate) mod clock_changes;
 pub(crate) mod community;
 pub(crate) mod confirmations;
 pub(crate) mod context;

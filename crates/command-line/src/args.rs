@@ -539,8 +539,8 @@ pub enum Command {
         #[arg(long, value_name = "SECS", value_parser = clap::value_parser!(u64).range(1..=600))]
         wait: Option<u64>,
         #[arg(help = pick(
-            "First send your messages again that are dated in the future, with today's time",
-            "先に、日付が未来になっている自分のメッセージを、今の時刻で送り直す",
+            "Give your future-dated messages today's time, even if no other clock confirms yours",
+            "日付が未来になっている自分のメッセージを、時計の確認を待たずに今の時刻で送り直す",
         ))]
         #[arg(long)]
         resend: bool,

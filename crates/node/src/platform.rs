@@ -49,13 +49,14 @@ impl Clock for SystemClock {
     fn is_synchronised(&self) -> Option<bool> {
         #[cfg(target_os = "linux")]
         {
-            // A process may be shown another time than the kernel's, about which this says nothing.
+            // A process may be shown another time than the kernel's, which no time server sets.
             let kernel = rustix::time::clock_gettime(rustix::time::ClockId::Realtime).tv_sec;
             let shown = i64::try_from(self.now().unix.secs()).ok()?;
-            let is_kernels = kernel.abs_diff(shown) <= KERNEL_TIME_SECS_MAX;
-            is_kernels
-                .then(kernel_clock)
-                .and_then(|(state, error_us)| follows_server(state, error_us))
+            if kernel.abs_diff(shown) > KERNEL_TIME_SECS_MAX {
+                return Some(false);
+            }
+            let (state, error_us) = kernel_clock();
+            follows_server(state, error_us)
         }
         #[cfg(not(target_os = "linux"))]
         None

@@ -103,6 +103,8 @@ export const mailboxEn = {
     `Not everybody has confirmed ${n === 1 ? "this message" : `these ${grouped(n)} messages`}. After you leave, only other members or the mailbox can deliver ${n === 1 ? "it" : "them"}.`,
   wrongClock:
     "This computer’s clock differs from the mailbox’s, so messages may not arrive. Check its date and time.",
+  doubtedClock:
+    "Members may refuse your latest messages, because this computer’s clock may be ahead. Switch on automatic time.",
   paused: "Your messages stay out of the mailbox for now.",
   pauses: {
     lost_device:

@@ -202,6 +202,7 @@ export const privateEn = {
     done: "Another member has received the change.",
     doneIn: (topic: string) => `A member of ${topic} has received your change.`,
     notYet: "No member has received your latest change yet. Keep kukuri running.",
+    inMailbox: "Your latest change is in the mailbox. Members get it when they next run kukuri.",
     byOwnDevice: (device: string) =>
       `No member has confirmed your latest change yet. Your device ${device} has it and passes it on: keep one of the two running.`,
     sign: (topic: string, more: number) =>

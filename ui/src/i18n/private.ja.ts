@@ -183,6 +183,8 @@ export const privateJa: PrivateText = {
     doneIn: (topic) => `${topic} のメンバーに変更が伝わりました。`,
     notYet:
       "直近の変更は、まだどのメンバーにも伝わっていません。kukuri を起動したままにしてください。",
+    inMailbox:
+      "直近の変更はメールボックスに入りました。メンバーには、次に kukuri を起動したときに届きます。",
     byOwnDevice: (device) =>
       `直近の変更について、メンバーからの確認はまだありません。あなたの ${device} も受け取って伝えようとしています。どちらかを起動したままにしてください。`,
     sign: (topic, more) =>

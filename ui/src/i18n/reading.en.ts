@@ -14,9 +14,9 @@ export const readingEn = {
   dismissLate: "Dismiss and mark as read",
   datedAhead: (n: number) =>
     n === 1
-      ? "1 message is dated in the future, so nobody gets it. If this computer's clock is right now, send it again."
-      : `${grouped(n)} messages are dated in the future, so nobody gets them. If this computer's clock is right now, send them again.`,
-  resend: "Send again",
+      ? "1 message is dated in the future, so nobody gets it. kukuri sends it again once another clock confirms this computer's."
+      : `${grouped(n)} messages are dated in the future, so nobody gets them. kukuri sends them again once another clock confirms this computer's.`,
+  resend: "Send again now",
   notResent: "Could not send again",
   setting: "Read marks",
   settingHelp:

@@ -13,8 +13,8 @@ export const readingJa: typeof readingEn = {
   late: (n) => `遅れて届いたメッセージ ${grouped(n)} 件`,
   dismissLate: "既読にして閉じる",
   datedAhead: (n) =>
-    `${grouped(n)} 件のメッセージは日付が未来になっているため、誰にも届きません。このパソコンの時計が正しいことを確かめてから、再送信してください。`,
-  resend: "再送信",
+    `${grouped(n)} 件のメッセージは日付が未来になっているため、誰にも届きません。このパソコンの時計が合っていると確認できしだい、自動で再送信します。`,
+  resend: "今すぐ再送信",
   notResent: "再送信できませんでした",
   setting: "既読の表示",
   settingHelp:

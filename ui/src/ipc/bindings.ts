@@ -653,7 +653,7 @@ export type Cure =
 
 /**
  * How many people have received one of the user's posts. A person has it when one of their devices confirms it, or
- * when they have replied or reacted to it.
+ * when they have replied or reacted to it. After an edit or a deletion, they must have confirmed that change.
  */
 export type DeliveryView = {
   /** How far it has come. */
@@ -1700,8 +1700,8 @@ export type FoundView = {
   /** The post that it replies to. A subscription's `post` event never has this field. */
   parent?: ParentView;
   /**
-   * How many people have received it, if it was written on this device. A subscription's `post` event never has this
-   * field.
+   * How many people have received it with its latest edit or deletion, if this device wrote that last version. A
+   * subscription's `post` event never has this field.
    */
   delivery?: DeliveryView;
   /** The role of its author, if the topic has a founder. */
@@ -1759,6 +1759,8 @@ export type HeardView = {
   has_others: boolean;
   /** Another of the user's devices that has received it, and will pass it on. */
   own_device: PeerId | null;
+  /** Whether it waits in the topic's mailbox, so that this device may be switched off. Absent if not. */
+  is_in_mailbox?: boolean;
 };
 
 /** A person or a post that a host has hidden. */
@@ -2154,6 +2156,11 @@ export type MailboxView = {
   left_out?: number;
   /** Whether a copy of this profile runs elsewhere. The two overwrite each other's parcels. */
   runs_twice?: boolean;
+  /**
+   * Whether a message that a relay has is not shown as in the mailbox, because this device's clock may be ahead.
+   * Another clock disagrees with it, or none is known and the system follows no time server.
+   */
+  is_clock_doubted?: boolean;
 };
 
 /** Where discovery on the local network stands. */
@@ -2369,8 +2376,8 @@ export type NodeEvent = {
     /** The post that it replies to. A subscription's `post` event never has this field. */
     parent?: ParentView;
     /**
-     * How many people have received it, if it was written on this device. A subscription's `post` event never has this
-     * field.
+     * How many people have received it with its latest edit or deletion, if this device wrote that last version. A
+     * subscription's `post` event never has this field.
      */
     delivery?: DeliveryView;
     /** The role of its author, if the topic has a founder. */
@@ -2903,8 +2910,8 @@ export type PostView = {
   /** The post that it replies to. A subscription's `post` event never has this field. */
   parent?: ParentView;
   /**
-   * How many people have received it, if it was written on this device. A subscription's `post` event never has this
-   * field.
+   * How many people have received it with its latest edit or deletion, if this device wrote that last version. A
+   * subscription's `post` event never has this field.
    */
   delivery?: DeliveryView;
   /** The role of its author, if the topic has a founder. */
@@ -3064,7 +3071,7 @@ export type ReadView = {
   topic_id: TopicId;
   /** Who. */
   person: AuthorId;
-  /** When the newest post that they have read was written. */
+  /** When the newest post or edit that they have read was written. */
   until: string;
 };
 
@@ -3263,6 +3270,8 @@ export type RecipientView = {
   author: AuthorView;
   /** Whether one of their devices has confirmed it. */
   has_it: boolean;
+  /** Whether their read mark covers the post and its latest edit. Absent if not. */
+  has_read?: boolean;
   /** When the first of their devices confirmed it. `None` if none has, or if an older version stored the receipt. */
   at: string | null;
 };

@@ -1,7 +1,7 @@
 // Posts that arrive behind the read mark are unread, and own posts that are dated ahead are sent again.
 import type { Page } from "@playwright/test";
 import { expect, type KukuriNode, type Nodes, OFTEN, PHONE, test } from "./nodes";
-import { composer, postTexts, storedTexts } from "./page";
+import { postTexts, storedTexts } from "./page";
 
 const topic = "lobby";
 const row = (page: Page, name: string) => page.locator(".list-scroll .row", { hasText: name });
@@ -108,7 +108,7 @@ test("Mark as read clears late posts", async ({ page, nodes }) => {
   await expect(line(page)).toHaveCount(0);
 });
 
-test("a post that is dated ahead hinders no reading, and is sent again", async ({
+test("a post that is dated ahead hinders no reading, and is sent again by itself", async ({
   page,
   nodes,
 }) => {
@@ -119,22 +119,17 @@ test("a post that is dated ahead hinders no reading, and is sent again", async (
   const old = (await mika.request("post", { topic, text: "from next year" })).event.id;
   mika.clockShift = null;
   await mika.restart();
+  await mika.signIn(page);
+  await expect(postTexts(page)).toHaveText(["from next year"]);
+
   await ken.start();
   await mika.meet(ken, topic);
-  await mika.signIn(page);
-  await expect(composer(page)).toBeVisible();
-  const notice = page.locator(".notice", { hasText: "1 message is dated in the future" });
-  await expect(notice).toBeVisible();
-
-  await ken.request("post", { topic, text: "today" });
-  await expect(postTexts(page)).toHaveText(["today", "from next year"]);
-  await expectCounts(mika, 0, 0);
-
-  await notice.getByRole("button", { name: "Send again" }).click();
-  await expect.poll(() => storedTexts(ken), OFTEN).toEqual(["today", "from next year"]);
+  await expect.poll(() => storedTexts(ken), OFTEN).toEqual(["from next year"]);
   await expect(page.locator(`article[data-id="${old}"]`)).toHaveCount(0);
-  await expect(postTexts(page)).toHaveText(["today", "from next year"]);
-  await expect(notice).toHaveCount(0);
+  await expect(page.locator(".notice", { hasText: "dated in the future" })).toHaveCount(0);
+  await ken.request("post", { topic, text: "today" });
+  await expect(postTexts(page)).toHaveText(["from next year", "today"]);
+  await expectCounts(mika, 0, 0);
 
   // The mark did not go to next year: a new post is unread, and not late.
   await page.close();

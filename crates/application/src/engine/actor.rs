@@ -548,7 +548,7 @@ impl Actor {
         }
     }
 
-    /// Writes again, with the right time, the user's key-value entries that are dated in the future because the local
+    /// Writes again, with the right time, the user's entries and posts that are dated in the future because the local
     /// clock was wrong. Checks at most once in `MEND_EVERY_MS`.
     ///
     /// The check needs a neighbour's clock to compare with. A peer's request carries its time, but may arrive before
@@ -563,7 +563,10 @@ impl Actor {
         }
         self.mended_at_ms = Some(now.mono_ms);
         let handle = self.handle.clone();
-        self.spawn_write(async move { handle.mend_entries().await });
+        self.spawn_write(async move {
+            handle.correct_dates().await;
+            handle.mend_entries().await
+        });
     }
 
     /// Deletes the user's expired key-value entries, at most once in `EXPIRED_EVERY_MS`, and only after a member's

@@ -24,6 +24,7 @@ use tokio::sync::oneshot;
 use super::{
     closed::TopicClosed,
     handle::{Command, PostError, Posted, TopicHandle},
+    second_clock::ClockVerdict,
 };
 use crate::ports::{IdentityError, StoredEntry};
 
@@ -307,7 +308,7 @@ impl TopicHandle {
             // Use the members' time if this machine's clock is ahead of it. Never use it to date a write later than the
             // local time, because the members may be wrong.
             present: present.min(now),
-            latest: (view.members > 0)
+            latest: (view.members > 0 || self.judge_clock() == ClockVerdict::Confirmed)
                 .then(|| UnixMs(present.0.saturating_add(EVENT_FUTURE_MS_MAX))),
         };
         let store = &self.ports.store;
@@ -353,7 +354,8 @@ impl TopicHandle {
 struct Members {
     /// The time to give a new write.
     present: UnixMs,
-    /// The latest time that the members accept. `None` if no member has reported its time.
+    /// The latest time that the members accept. `None` if no member has reported its time, and no second clock
+    /// has confirmed ours.
     latest: Option<UnixMs>,
 }
 

@@ -64,6 +64,18 @@ impl Engine {
 }
 
 impl TopicHandle {
+    /// Records which statements the parcels of each device hold, so that this device's own count as heard.
+    pub(crate) async fn confirm_statements(
+        &self,
+        held: BTreeMap<DeviceId, BTreeSet<EventId>>,
+    ) -> Result<(), GroupError> {
+        if let Some(group) = self.group().filter(|_| !held.is_empty()) {
+            let command = membership::Command::ConfirmByMail(held);
+            group.command(command).await?;
+        }
+        Ok(())
+    }
+
     /// Verifies these events, and stores those that the topic accepts. Returns `false` if the store cannot be written
     /// at the moment.
     pub(crate) async fn take_events(

@@ -4,7 +4,8 @@
 //! year ahead would erase every message that expires in that year. After the last agreement with a member or a relay,
 //! the time advances monotonically, so a later jump of the wall clock cannot move it forward.
 //!
-//! The other clocks also show when ours may be behind. `talks::resending` then sends requests again.
+//! The other clocks also show when ours may be behind. `talks::resending` then sends requests again. And they give the
+//! [`ClockVerdict`], on which `resending` and the mailbox's delivery mark depend.
 
 use std::{collections::BTreeMap, sync::Mutex};
 
@@ -13,8 +14,21 @@ use tokio::sync::Notify;
 
 use crate::{engine::lock, ports::Clock};
 
+/// What is known of this machine's clock as it is set now.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ClockVerdict {
+    /// A second clock agrees with it.
+    Confirmed,
+    /// None agrees, and either another clock disagrees or the system says that it follows no time server.
+    Doubted,
+    /// Nothing speaks for or against it.
+    Unknown,
+}
+
 #[derive(Debug, Default)]
 pub(crate) struct SecondClock {
+    /// The time that any other clock told last, and the milliseconds by which it was ahead of ours then.
+    last_told: Mutex<Option<(Now, i64)>>,
     /// When a second clock last agreed with this machine's. The wall time is the earlier of the two.
     last: Mutex<Option<Now>>,
     caught_up: Notify,
@@ -30,6 +44,11 @@ impl SecondClock {
     pub(crate) fn record(&self, ahead_ms: i64, now: Now) {
         let theirs = UnixMs(now.unix.0.saturating_add_signed(ahead_ms));
         let is_confirmed = lock(&self.last).is_some_and(|last| agree(advance(last, now), now.unix));
+        let told = Now {
+            unix: theirs,
+            ..now
+        };
+        *lock(&self.last_told) = Some((told, ahead_ms));
         if agree(theirs, now.unix) {
             let unix = theirs.min(now.unix);
             *lock(&self.last) = Some(Now { unix, ..now });
@@ -37,14 +56,30 @@ impl SecondClock {
             if !is_confirmed {
                 self.caught_up.notify_one();
             }
-        } else if theirs > now.unix && !is_confirmed {
-            let told = Now {
-                unix: theirs,
-                ..now
-            };
-            if lock(&self.ahead).replace(told).is_none() {
-                self.fell_behind.notify_one();
-            }
+        } else if theirs > now.unix && !is_confirmed && lock(&self.ahead).replace(told).is_none() {
+            self.fell_behind.notify_one();
+        }
+    }
+
+    /// Judges our clock. The other clocks run on monotonically, so a correction of ours counts at once.
+    pub(crate) fn judge(&self, clock: &dyn Clock) -> ClockVerdict {
+        let now = clock.now();
+        let is_synchronised = clock.is_synchronised();
+        let last_told = *lock(&self.last_told);
+        let mut others = [*lock(&self.last), last_told.map(|(told, _)| told)]
+            .into_iter()
+            .flatten();
+        if is_synchronised == Some(true) || others.any(|it| agree(advance(it, now), now.unix)) {
+            return ClockVerdict::Confirmed;
+        }
+        // Monotonic time stands still while the machine sleeps. So a difference counts only if it was told like that.
+        let differs = last_told.is_some_and(|(told, then_ms)| {
+            ahead_ms(advance(told, now), now).abs_diff(then_ms) <= EVENT_FUTURE_MS_MAX
+        });
+        if differs || is_synchronised == Some(false) {
+            ClockVerdict::Doubted
+        } else {
+            ClockVerdict::Unknown
         }
     }
 
@@ -147,6 +182,23 @@ mod tests {
         for ahead_ms in [0, HOUR_MS] {
             second.record(ahead_ms, clock.now());
             assert_eq!(second.later_now(&clock), None);
+        }
+    }
+
+    #[test]
+    fn a_corrected_clock_is_confirmed_and_a_sleep_raises_no_doubt() {
+        let clock = ManualClock::new(UnixMs(START + YEAR_MS));
+        let second = SecondClock::default();
+        assert_eq!(second.judge(&clock), ClockVerdict::Unknown);
+        second.record(-YEAR_MS.cast_signed(), clock.now());
+        assert_eq!(second.judge(&clock), ClockVerdict::Doubted);
+        clock.set(UnixMs(START));
+        assert_eq!(second.judge(&clock), ClockVerdict::Confirmed);
+
+        second.record(0, clock.now());
+        for unix in [START + YEAR_MS, START - YEAR_MS] {
+            clock.set(UnixMs(unix));
+            assert_eq!(second.judge(&clock), ClockVerdict::Unknown);
         }
     }
 

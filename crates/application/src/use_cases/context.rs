@@ -29,6 +29,7 @@ use crate::{
     use_cases::{
         backup::{Archives, AutoBackups, Schedule},
         browsers::{BrowserServices, Browsers},
+        clock_changes::follow_clock,
         confirmations::Confirmations,
         devices::Devices,
         doctor::Doctor,
@@ -277,6 +278,8 @@ impl Running {
             talks: talks.clone(),
             files: files.clone(),
         };
+        let clock = follow_clock(engine.clone(), ports.clone(), devices.preferences.clone());
+        tasks.spawn(clock.instrument(error_span!("clock")));
         tasks.spawn(eraser.run().instrument(error_span!("erasing")));
         let browsers = services.browsers.clone();
         let browsers = browsers.map(|it| Arc::new(Browsers::new(it, ports.clock.clone())));

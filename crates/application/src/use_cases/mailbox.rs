@@ -16,10 +16,12 @@
 //!    stolen device may still be able to decrypt them, which `recovery` decides.
 //! 6. The request for a new direct message and its answer travel through the mailbox too, so that the two people need
 //!    not be online together (`opening`).
-//! 7. Front ends see the state of each relay (`views`), and whether messages may have been missed (`warnings`).
+//! 7. So do the `mutes` of topics, which only the user's own devices can read.
+//! 8. Front ends see the state of each relay (`views`), and whether messages may have been missed (`warnings`).
 
 mod driver;
 mod jobs;
+mod mutes;
 mod opening;
 mod parcels;
 mod requests;
@@ -95,12 +97,14 @@ impl Mailboxes {
         services: MailboxServices,
     ) -> (Self, BoxFuture<'static, ()>) {
         let (requests, inbox) = mpsc::channel(REQUESTS_CAPACITY);
+        let devices = recovery.devices.clone();
         let holds = Arc::new(MailboxHolds::new(recovery));
         let jobs = Jobs {
             engine: engine.clone(),
             ports: ports.clone(),
             holds: holds.clone(),
             talks: talks.clone(),
+            devices,
         };
         let has_news = Arc::new(Notify::new());
         let driver = Driver::new(jobs, services.relays.clone(), inbox, has_news.clone());

@@ -46,6 +46,7 @@ pub(crate) use inbox::NEWS_ID_PREFIX;
 pub(crate) use labels::InviteLabel;
 pub(crate) use moves::{Move, MoveList, TopicNames};
 pub(crate) use names::{Named, Names, Nickname};
+pub(crate) use topics::{ClockChange, MUTED};
 pub(crate) use writes::{json, write};
 
 /// The prefix of a pending change in the local store. The key of the shared entry follows.

@@ -100,6 +100,10 @@ pub struct HeardView {
     pub has_others: bool,
     /// Another of the user's devices that has received it, and will pass it on.
     pub own_device: Option<PeerId>,
+    /// Whether it waits in the topic's mailbox, so that this device may be switched off. Absent if not.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_in_mailbox: bool,
 }
 
 /// A sign that somebody may be in a topic who should not be, or that members can no longer reach each other.

@@ -274,7 +274,8 @@ async fn a_post_that_is_sent_again_takes_its_copy_along() {
         panic!("one copy stays");
     };
     assert!(SmallCopy::read(copy).expect("a copy").belongs_to(post));
-    assert_eq!(stored(&ann, home(), 5).await, []);
+    // The only deletion is the one that names the originals.
+    assert_eq!(stored(&ann, home(), 5).await.len(), 1);
 
     let ben = world.start(ben).await;
     settle().await;

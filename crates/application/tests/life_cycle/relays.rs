@@ -15,7 +15,7 @@ use kukuri_application::{
         Clock, FromRelay, Identity, NostrRelays, RelayConnection, RelayError, ToRelay,
         TopicBook as _,
     },
-    protocol::mailbox::Parcel,
+    protocol::{mailbox::Parcel, membership::SideParcel},
     testing::{
         book::MemoryBook,
         nostr_relays::{Conduct, FakeRelays},
@@ -249,8 +249,11 @@ impl Relays {
         sent.flatten().cloned().collect()
     }
 
-    /// Whether a device's key opens a parcel.
+    /// Whether a device's key opens a parcel that tells it more than its own removal.
     pub fn opens(&self, device: Device, sent: &Sent) -> bool {
+        if sent.is_dismissal() {
+            return false;
+        }
         let key = &self.keys[&device];
         let mut ledger = lock(&self.ledger);
         let known = ledger.openings.entry((key.author(), sent.event.id()));
@@ -259,6 +262,16 @@ impl Relays {
 }
 
 impl Sent {
+    /// Whether it is for a removed person, and has nothing but statements. Invariant 2 checks which ones they get.
+    fn is_dismissal(&self) -> bool {
+        let contents = &self.contents;
+        SideParcel::is_marked(&contents.sealed_for)
+            && contents.events.iter().all(SignedEvent::is_statement)
+            && contents.secret.is_none()
+            && contents.takings.is_empty()
+            && contents.receipts.is_empty()
+    }
+
     pub fn event_ids(&self) -> impl Iterator<Item = EventId> {
         self.contents.events.iter().map(SignedEvent::id)
     }

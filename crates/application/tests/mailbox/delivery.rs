@@ -3,7 +3,7 @@
 use kukuri_application::{
     client::{EntryQuery, EntryWrite, mailbox::Needs},
     testing::nostr_relays::Conduct,
-    views::{Reach, TopicEvent},
+    views::{Reach, Standing, TopicEvent},
 };
 use kukuri_domain::{EntryKey, EntryValue, limits::PARCEL_EVENTS_BYTES_MAX};
 use tokio::time::{Instant, timeout};
@@ -163,19 +163,68 @@ async fn a_removal_arrives_and_the_removed_member_opens_nothing_more() {
     assert!(!taro.finds("before", world.relays.stored(&url(ONE))).await);
     world
         .sit(&mut taro, async |taro| {
-            let id = taro.say("anybody there?").await;
-            settle().await;
-            assert!(!taro.delivery(id).await.is_in_mailbox);
-            let mailbox = taro.mailbox().await;
-            assert_eq!(mailbox.missing, Some(Vec::new()));
-            assert_eq!(mailbox.unaware.len(), 2);
+            let topic = taro.client().topic(home()).await.expect("joined");
+            assert_eq!(topic.standing, Some(Standing::Out));
+            assert!(taro.client().post(home(), "anybody there?").await.is_err());
         })
         .await;
     world
         .sit(&mut mika, async |mika| {
             assert_eq!(mika.texts().await, ["before", "after", "afterwards"]);
-            // A mailbox is no comparison of logs.
-            assert!(!mika.client().heard(home()).await.expect("read").heard);
+            assert!(mika.client().heard(home()).await.expect("read").heard);
+            assert_eq!(mika.client().unheard().await, Ok(Vec::new()));
+        })
+        .await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn each_removed_person_learns_of_their_own_removal_and_of_no_later_one() {
+    let world = World::default();
+    let [mut mika, _jun, mut taro, mut lena] = world.family_using(&[ONE]).await;
+    world
+        .sit(&mut mika, async |mika| {
+            for person in [taro.author, lena.author] {
+                let removed = mika.client().remove_member(home(), person, None);
+                removed.await.expect("removed");
+            }
+            pass_minutes(2).await;
+            // Its own parcels, and those of the removed people, confirm nothing.
+            let view = mika.client().heard(home()).await.expect("read");
+            assert_eq!((view.heard, view.is_in_mailbox), (false, true));
+            let sent = world.relays.sent().len();
+            pass_minutes(5).await;
+            assert_eq!(world.relays.sent().len(), sent, "nothing is written twice");
+        })
+        .await;
+    for (person, members) in [(&mut taro, 3), (&mut lena, 2)] {
+        world
+            .sit(person, async |person| {
+                let topic = person.client().topic(home()).await.expect("joined");
+                assert_eq!(topic.standing, Some(Standing::Out));
+                let known = person.client().members(home()).await.expect("listed");
+                assert_eq!(known.members.len(), members);
+            })
+            .await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_dot_of_an_edited_post_is_that_of_its_edit() {
+    let world = World::default();
+    let [mut oma, mut jun] = world.family_using(&[ONE]).await;
+    let id = world.sit(&mut oma, async |oma| oma.say("five").await).await;
+    world.sit(&mut jun, async |_| {}).await;
+    world
+        .sit(&mut oma, async |oma| {
+            let marks = async || {
+                let delivery = oma.delivery(id).await;
+                (delivery.confirmed, delivery.is_in_mailbox)
+            };
+            assert_eq!(marks().await, (Some(1), true));
+            oma.client().edit(home(), id, "three").await.expect("sent");
+            assert_eq!(marks().await, (Some(0), false));
+            settle().await;
+            assert_eq!(marks().await, (Some(0), true));
         })
         .await;
 }

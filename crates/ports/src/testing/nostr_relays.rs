@@ -77,6 +77,7 @@ struct State {
     dials: usize,
     refusals: usize,
     round_trip: Duration,
+    hides_time: bool,
 }
 
 type Parcels = BTreeMap<(Address, u8), (ParcelLabel, SignedEvent)>;
@@ -101,7 +102,7 @@ struct Connection {
     relays: FakeRelays,
     url: RelayUrl,
     client: usize,
-    opened_at: UnixMs,
+    opened_at: Option<UnixMs>,
     inbox: mpsc::UnboundedReceiver<(Instant, FromRelay)>,
     /// In the order of their arrival.
     on_the_way: VecDeque<(Instant, FromRelay)>,
@@ -131,6 +132,11 @@ impl FakeRelays {
     /// Delays every answer. A dial takes three round trips.
     pub fn set_round_trip(&self, round_trip: Duration) {
         lock(&self.state).round_trip = round_trip;
+    }
+
+    /// From now on, no relay tells its time.
+    pub fn hide_time(&self) {
+        lock(&self.state).hides_time = true;
     }
 
     /// Makes a relay forget the parcels that `is_lost` selects.
@@ -203,7 +209,7 @@ impl NostrRelays for FakeRelays {
             relays: self.clone(),
             url: url.clone(),
             client,
-            opened_at: self.clock.now().unix,
+            opened_at: (!state.hides_time).then(|| self.clock.now().unix),
             inbox,
             on_the_way: VecDeque::new(),
             used_at: None,
@@ -215,7 +221,7 @@ impl NostrRelays for FakeRelays {
 #[async_trait]
 impl RelayConnection for Connection {
     fn opened_at(&self) -> Option<UnixMs> {
-        Some(self.opened_at)
+        self.opened_at
     }
 
     async fn send(&mut self, message: ToRelay) -> Result<(), RelayError> {

@@ -149,6 +149,10 @@ pub struct Mail {
     pub secrets: Vec<(EventId, EpochSecret)>,
     /// The events that each endpoint has confirmed.
     pub receipts: BTreeMap<PeerId, BTreeSet<EventId>>,
+    /// The statements that the parcels of each device hold or name.
+    pub held_statements: BTreeMap<DeviceId, BTreeSet<EventId>>,
+    /// The events that the user's devices have left only for each other. They belong to another topic.
+    pub for_own_devices: Vec<SignedEvent>,
     /// When the devices of other people last wrote a parcel, by their own clocks.
     pub heard_at: BTreeMap<(AuthorId, PeerId), UnixMs>,
 }
@@ -175,6 +179,10 @@ pub struct Snapshot {
     pub members: Members,
     /// Whether the topic warns of a lost device. `events` then has only the warnings.
     pub has_lost_device: bool,
+    /// Events of another topic that only the user's other devices are to get, newest first.
+    pub for_own_devices: Vec<SignedEvent>,
+    /// Whether this device's clock may be ahead, so that the members may refuse what it has just written.
+    pub is_clock_doubted: bool,
     /// While this device waits to be let into a direct message, the other person's devices that may let it in. They
     /// stand in for the members, which only the log could name (ADR 0112).
     pub inviters: Option<BTreeSet<DeviceId>>,

@@ -15,7 +15,7 @@ use super::{
     budget::Urgency,
     wanted::{LIFE_MS_MAX, Wanted},
 };
-use crate::safeguard::Safeguard;
+use crate::{membership::SideParcel, safeguard::Safeguard};
 
 /// The own parcels at a relay, by number.
 pub(super) type OwnParcels = BTreeMap<u8, OwnParcel>;
@@ -58,6 +58,8 @@ pub(super) enum Load {
     Head(Vec<EventId>),
     /// These wanted events.
     Events(Vec<EventId>),
+    /// The wanted side parcel with this index.
+    Side(usize),
 }
 
 impl OwnParcel {
@@ -75,8 +77,18 @@ impl OwnParcel {
         Self { label, summary }
     }
 
+    /// The events that it holds for the members. A side parcel has none.
     pub(super) fn events(&self) -> impl Iterator<Item = EventId> {
-        self.summary.iter().flat_map(|it| it.events.iter().copied())
+        let summary = self.summary.iter();
+        let for_members = summary.filter(|it| !SideParcel::is_marked(&it.sealed_for));
+        for_members.flat_map(|it| it.events.iter().copied())
+    }
+
+    fn holds(&self, side: &SideParcel) -> bool {
+        self.summary.as_ref().is_some_and(|it| {
+            let ids = side.events.iter().map(SignedEvent::id);
+            it.sealed_for == side.sealed_for() && ids.eq(it.events.iter().copied())
+        })
     }
 
     fn has_expired(&self, event: EventId, now: UnixMs) -> bool {
@@ -183,6 +195,7 @@ fn pack(role: Role, own: &OwnParcels, wanted: &Wanted, now: UnixMs) -> Vec<Due> 
         _ => Urgency::Post,
     };
     let mut plan = Vec::new();
+    let mut free = Vec::new();
     for number in HEAD + 1..MAILBOX_PARCELS {
         let old = own.get(&number);
         let mut kept = Vec::new();
@@ -206,6 +219,9 @@ fn pack(role: Role, own: &OwnParcels, wanted: &Wanted, now: UnixMs) -> Vec<Due> 
             room = rest.unwrap_or(room);
             rest.is_some()
         }));
+        if kept.is_empty() && added.is_empty() {
+            free.push(number);
+        }
         let reasons = added.iter().map(urgency_of);
         let reasons = reasons.chain(must_erase.then_some(Urgency::Erase));
         let Some(urgency) = reasons.chain(must_renew.then_some(Urgency::Upkeep)).max() else {
@@ -223,5 +239,38 @@ fn pack(role: Role, own: &OwnParcels, wanted: &Wanted, now: UnixMs) -> Vec<Due> 
             load,
         });
     }
+    if role == Role::Use {
+        plan_side_parcels(own, wanted, free, &mut plan, now);
+    }
     plan
+}
+
+/// Puts each side parcel into one of the `free` parcels, in place of the erasing that `plan` may have for it. A new
+/// one takes the last, which events need least.
+fn plan_side_parcels(
+    own: &OwnParcels,
+    wanted: &Wanted,
+    mut free: Vec<u8>,
+    plan: &mut Vec<Due>,
+    now: UnixMs,
+) {
+    let mut missing = Vec::new();
+    for (index, side) in wanted.side_parcels.iter().enumerate() {
+        let is_there = |number: &mut u8| {
+            own.get(number)
+                .is_some_and(|old| old.holds(side) && !old.needs_renewal(now))
+        };
+        match free.extract_if(.., is_there).next() {
+            Some(number) => plan.retain(|due| due.number != number),
+            None => missing.push(index),
+        }
+    }
+    for (index, number) in missing.into_iter().zip(free.into_iter().rev()) {
+        plan.retain(|due| due.number != number);
+        plan.push(Due {
+            number,
+            urgency: Urgency::Post,
+            load: Load::Side(index),
+        });
+    }
 }

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{
     EventId, Now, UnixMs,
+    limits::{EVENT_FUTURE_MS_MAX, PARCEL_LIFE_MS},
     mailbox::{Address, Contents, HEAD, ParcelLabel},
 };
 
@@ -57,6 +58,15 @@ pub(super) struct Head {
     pub(super) written_at: UnixMs,
     pub(super) opens_here: bool,
     expires_at: UnixMs,
+}
+
+impl Head {
+    /// The latest time of an event that its writer accepts for certain. It follows from the expiry, because
+    /// `written_at` can stay ahead after a wrong clock was corrected.
+    pub(super) fn accepts_until(&self) -> UnixMs {
+        let clock = self.expires_at.0.saturating_sub(PARCEL_LIFE_MS);
+        UnixMs(clock + EVENT_FUTURE_MS_MAX)
+    }
 }
 
 #[derive(Debug)]

@@ -57,6 +57,8 @@ pub struct Evidence {
     pub left_out: Vec<UnixMs>,
     /// Whether another process writes as this device.
     pub runs_twice: bool,
+    /// Whether a message that a relay has does not count as deposited, because this device's clock may be ahead.
+    pub is_clock_doubted: bool,
     /// Why posts stay out of it.
     pub pause: Option<Pause>,
 }
@@ -135,6 +137,19 @@ impl Evidence {
         let missing = everybody.filter(|person| !latest.contains_key(person));
         evidence.missing = (!evidence.readers.is_empty()).then(|| missing.collect());
 
+        if wanted.is_clock_doubted {
+            // A reader's head shows which time its clock has passed. It may refuse any later event but a statement.
+            let heads = latest.values().filter(|head| head.opens_here);
+            let accepted_until = heads.map(Head::accepts_until).max().unwrap_or_default();
+            let mut messages = wanted.messages.iter();
+            evidence.is_clock_doubted =
+                messages.any(|(id, at)| *at > accepted_until && deposited.contains(id));
+            deposited.retain(|id| {
+                let event = wanted.get(*id);
+                event.is_some_and(|it| it.is_statement() || it.order().at() <= accepted_until)
+            });
+        }
+
         latest.retain(|_, head| !head.opens_here);
         let is_after_joining = |head: &Head| head.written_at.secs() > members.joined_at.secs();
         // That person may have removed this device. The others then read the removal first, and take nothing.
@@ -178,6 +193,7 @@ impl Evidence {
             || self.readers != before.readers
             || self.left_out.len() != before.left_out.len()
             || self.runs_twice != before.runs_twice
+            || self.is_clock_doubted != before.is_clock_doubted
             || self.pause != before.pause
     }
 }

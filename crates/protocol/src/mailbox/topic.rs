@@ -27,7 +27,7 @@ use super::{
     status::Evidence,
     wanted::Wanted,
 };
-use crate::safeguard::Safeguard;
+use crate::{membership::SideParcel, safeguard::Safeguard};
 
 /// The least time between two loads because of new events, in milliseconds.
 const LOAD_PAUSE_MS: u64 = 200;
@@ -596,12 +596,21 @@ impl Topic {
                     continue;
                 }
                 taken.push((url.clone(), *id));
-                let events = contents.events.iter();
-                mail.events
-                    .extend(events.filter(|event| !event.is_statement()).cloned());
+                let (statements, events): (Vec<_>, Vec<_>) =
+                    contents.events.iter().partition(|it| it.is_statement());
+                if !SideParcel::is_marked(&contents.sealed_for) {
+                    mail.events.extend(events.into_iter().cloned());
+                } else if device.is_some_and(|it| it.others.is_empty()) {
+                    mail.for_own_devices.extend(events.into_iter().cloned());
+                }
                 let Some(device) = device else {
                     continue;
                 };
+                let held = statements.into_iter().map(SignedEvent::id);
+                for statement in held.chain(contents.takings.iter().copied()) {
+                    let of_writer = mail.held_statements.entry(self.addresses[writer]);
+                    of_writer.or_default().insert(statement);
+                }
                 mail.secrets.extend(contents.secret.clone());
                 for endpoint in device.endpoints.iter().filter(|_| *writer != self.own) {
                     let confirmed = replica.list_confirmed(&contents.receipts);
@@ -702,8 +711,16 @@ impl Topic {
             (_, wanted) => wanted.as_ref()?,
         };
         let contents = &mut unsealed.contents;
-        contents.sealed_for = wanted.sealed_for;
-        contents.takings.clone_from(&wanted.members.last_takings);
+        let mut readers = &wanted.members.readers;
+        if let Load::Side(index) = due.load {
+            let side = wanted.side_parcels.get(index)?;
+            contents.sealed_for = side.sealed_for();
+            contents.events.clone_from(&side.events);
+            readers = &side.readers;
+        } else {
+            contents.sealed_for = wanted.sealed_for;
+            contents.takings.clone_from(&wanted.members.last_takings);
+        }
         if let Load::Events(ids) = &due.load {
             contents
                 .events
@@ -712,7 +729,7 @@ impl Topic {
             contents.secret.clone_from(&wanted.members.secret);
             contents.receipts.clone_from(receipts);
         }
-        let readers = wanted.members.readers.iter();
+        let readers = readers.iter();
         unsealed
             .readers
             .extend(readers.filter_map(|device| self.group.mailbox_address(*device)));

@@ -16,7 +16,10 @@ use kukuri_domain::{
 use serde::{Deserialize, Serialize};
 
 use super::Snapshot;
-use crate::{membership::Members, safeguard::Safeguard};
+use crate::{
+    membership::{Members, SideParcel},
+    safeguard::Safeguard,
+};
 
 pub(super) const DAY_MS: u64 = 24 * 60 * 60_000;
 
@@ -80,6 +83,9 @@ pub(super) struct Wanted {
     /// Statements, then the other events by their [`Rank`].
     pub(super) events: Vec<SignedEvent>,
     positions: BTreeMap<EventId, usize>,
+    /// They get only the parcels that `events` leave free, in this order.
+    pub(super) side_parcels: Vec<SideParcel>,
+    pub(super) is_clock_doubted: bool,
     pub(super) ended: BTreeSet<EventId>,
     /// The own messages that a member has not confirmed, wanted or not, with their times.
     pub(super) messages: Vec<(EventId, UnixMs)>,
@@ -100,6 +106,8 @@ impl Wanted {
             active_at,
             mut members,
             has_lost_device,
+            for_own_devices,
+            is_clock_doubted,
             inviters,
         } = snapshot;
         for inviter in inviters.iter().flatten() {
@@ -136,7 +144,19 @@ impl Wanted {
         } else {
             has_lost_device.then_some(Pause::LostDevice)
         };
+        let mut side_parcels = std::mem::take(&mut members.dismissals);
+        let own_devices = members
+            .devices
+            .iter()
+            .filter(|(_, it)| it.others.is_empty());
+        let own_devices = BTreeSet::from_iter(own_devices.map(|(id, _)| *id));
+        if members.is_in && own_devices.len() > 1 && !for_own_devices.is_empty() {
+            side_parcels.insert(0, SideParcel::new(own_devices, for_own_devices.into_iter()));
+        }
+        side_parcels.retain(|_| !has_lost_device);
         Self {
+            side_parcels,
+            is_clock_doubted,
             sealed_for: fingerprint(&members.readers),
             members,
             pause,

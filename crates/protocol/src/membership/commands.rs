@@ -56,6 +56,7 @@ impl Membership {
                 statements,
                 secrets,
             } => Ok(self.take_mail(statements, secrets, now)),
+            Command::ConfirmByMail(held) => Ok(self.confirm_by_mail(&held)),
             Command::Rotate if self.is_in() && !self.has_epochs(self.me.device, 0) => {
                 Err(Refused::NoEpochsLeft)
             }

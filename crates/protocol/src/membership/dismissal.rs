@@ -1,20 +1,25 @@
 //! Telling a device that it is out.
 //!
 //! A device that was offline when it lost its place shows its log. It gets the statement that ended
-//! the place, and what that knows. Must never give a later statement, and never take one in return.
+//! the place, and what that knows. A removed person who meets nobody finds the same in the mailbox.
+//! Must never give a later statement, and never take one in return.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use kukuri_domain::{
-    DeviceId, EventId, PeerId, VerifiedEvent,
+    DeviceId, EventId, PeerId, UnixMs, VerifiedEvent,
+    limits::{MAILBOX_DEVICES_MAX, UNCONFIRMED_LIFE_MS},
     roster::{Act, Log, MemberKey, State, Statement},
 };
 
-use super::{Answer, Membership};
+use super::{Answer, Membership, SideParcel};
 use crate::safeguard::Safeguard;
 
 /// Peers that are remembered. Fewer can show a log while one exchange lasts.
 const DISMISSED_MAX: usize = 32;
+
+/// The newest removals of which the mailbox tells. Each takes a parcel.
+const MAILED_REMOVALS_MAX: usize = 4;
 
 /// The peers that were told last that they are out.
 #[derive(Debug, Default)]
@@ -74,6 +79,64 @@ impl Membership {
         self.dismissed.add(peer);
         let held = held.into_iter().collect();
         Some(Answer::Log { give, held })
+    }
+
+    /// The parcels that tell people of their recent removal, newest first.
+    pub(super) fn list_dismissals(&self, now: UnixMs) -> Vec<SideParcel> {
+        let log = self.log.as_ref();
+        let Some(log) = log.filter(|_| self.is_in() && Safeguard::TellWhoIsOut.is_on()) else {
+            return Vec::new();
+        };
+        let is_recent = |id: EventId| {
+            let written_at = self.events.get(&id).map(|event| event.order().at());
+            written_at.is_some_and(|at| now.0.saturating_sub(at.0) <= UNCONFIRMED_LIFE_MS)
+        };
+        let removals = log.statements().filter_map(|one| match one.act() {
+            Act::Remove(key) if self.state.takings.contains(&one.id()) && is_recent(one.id()) => {
+                Some((one.id(), *key))
+            }
+            _ => None,
+        });
+        let newest = Vec::from_iter(removals).into_iter().rev();
+        newest
+            .take(MAILED_REMOVALS_MAX)
+            .filter_map(|(removal, key)| self.build_dismissal(log, removal, key))
+            .collect()
+    }
+
+    /// The parcel for the devices of a removed member key. A thief gets none: neither a device that its own person
+    /// has removed, nor the old key of a person who is still in.
+    fn build_dismissal(&self, log: &Log, removal: EventId, key: MemberKey) -> Option<SideParcel> {
+        let history = log.history(removal);
+        let known = Vec::from_iter(log.statements().filter(|one| history.contains(&one.id())));
+        let mut devices: BTreeSet<DeviceId> = BTreeSet::new();
+        for one in known.iter().filter(|one| one.by().0 == key.0) {
+            match one.act() {
+                Act::Join(join) if self.state.places_of(join.claim.person).next().is_some() => {
+                    return None;
+                }
+                Act::Join(join) => devices.extend([join.claim.device]),
+                Act::Device { device, .. } => devices.extend([*device]),
+                _ => {}
+            }
+        }
+        for one in log.statements() {
+            if let Act::RemoveDevice(device) = one.act() {
+                devices.remove(device);
+            }
+        }
+        if devices.is_empty() {
+            return None;
+        }
+        let readers = devices.into_iter().take(MAILBOX_DEVICES_MAX - 1);
+        let readers = readers.chain([self.me.device]).collect();
+        // If the history is too long, the oldest statements are left out, which the device most likely has.
+        let newest = known.iter().rev();
+        let events =
+            newest.filter_map(|one| Some(self.events.get(&one.id())?.clone().into_signed()));
+        let mut parcel = SideParcel::new(readers, events);
+        parcel.events.reverse();
+        Some(parcel)
     }
 
     /// The first statement that ended the place that `member` gave `device`. `None` if `known`, the own

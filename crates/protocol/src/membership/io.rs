@@ -122,6 +122,8 @@ pub enum Command {
         /// Epochs with their secrets.
         secrets: Vec<(EventId, EpochSecret)>,
     },
+    /// To count the statements that the parcels of each device name as stored by that device.
+    ConfirmByMail(BTreeMap<DeviceId, BTreeSet<EventId>>),
     /// To have the `Join` with which this device waits. Answered by
     /// [`Done::Statements`].
     CopyJoin,

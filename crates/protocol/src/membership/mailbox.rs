@@ -7,12 +7,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use kukuri_domain::{
     AuthorId, DeviceId, EventId, Now, PeerId, SignedEvent, UnixMs, VerifiedEvent,
     limits::{MAILBOX_STATEMENT_BYTES_MAX, PARCEL_EVENTS_BYTES_MAX},
-    mailbox::packed_len,
+    mailbox::{fingerprint, packed_len},
     roster::{Act, EpochSecret, Log, MemberKey, State, Statement},
 };
 
 use super::{Done, Membership, Way, crossing::Crossings};
 use crate::safeguard::Safeguard;
+
+/// The bytes with which `sealed_for` begins in a side parcel.
+const SIDE_MARK: [u8; 16] = [0xff; 16];
 
 /// A private topic's log as its mailbox sees it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -41,6 +44,44 @@ pub struct Members {
     pub is_unanswered: bool,
     /// The writers who remove each other in the statements that were just taken.
     pub crossed_writers: BTreeSet<DeviceId>,
+    /// The parcels that tell people of their recent removal, newest first.
+    pub dismissals: Vec<SideParcel>,
+}
+
+/// Events for other readers than the topic's members: for a removed person, or only for the user's own devices.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct SideParcel {
+    /// The devices that can open it. This device is among them, so that it can see what a relay has.
+    pub readers: BTreeSet<DeviceId>,
+    /// They fit into one parcel.
+    pub events: Vec<SignedEvent>,
+}
+
+impl SideParcel {
+    /// Keeps the first of these events that fit.
+    pub fn new(readers: BTreeSet<DeviceId>, events: impl Iterator<Item = SignedEvent>) -> Self {
+        let mut room = PARCEL_EVENTS_BYTES_MAX;
+        let fitting = events.map_while(|event| {
+            room = room.checked_sub(packed_len(&event))?;
+            Some(event)
+        });
+        Self {
+            readers,
+            events: fitting.collect(),
+        }
+    }
+
+    /// Whether a parcel with this `sealed_for` is a side parcel.
+    pub fn is_marked(sealed_for: &[u8; 32]) -> bool {
+        sealed_for.starts_with(&SIDE_MARK)
+    }
+
+    /// The value of its field `sealed_for`.
+    pub fn sealed_for(&self) -> [u8; 32] {
+        let mut sealed_for = fingerprint(&self.readers);
+        sealed_for[..SIDE_MARK.len()].copy_from_slice(&SIDE_MARK);
+        sealed_for
+    }
 }
 
 /// A device that has a place.
@@ -148,6 +189,7 @@ impl Membership {
             is_in: self.is_in(),
             is_unanswered: self.is_unanswered(now.unix),
             crossed_writers: BTreeSet::new(),
+            dismissals: self.list_dismissals(now.unix),
         }
     }
 

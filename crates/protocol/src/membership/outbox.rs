@@ -1,19 +1,20 @@
 //! Changes that no other member has heard yet.
 //!
 //! A statement is heard when another person's device with a place has completed a comparison of logs
-//! that began after the statement was stored. Until then this device asks members, also after a restart
-//! and after leaving. Must never count gossip, which has no receipt.
+//! that began after the statement was stored, or has put the statement into its own parcels in the mailbox.
+//! Until then this device asks members, also after a restart and after leaving. Must never count gossip,
+//! which has no receipt.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{
-    EventId, Now, PeerId, UnixMs,
+    DeviceId, EventId, Now, PeerId, UnixMs,
     roster::{Act, Statement},
 };
 use kukuri_ports::{RecordKey, Records};
 use serde::{Deserialize, Serialize};
 
-use super::{AskToken, Membership, asking::About, records, tries::Tries};
+use super::{AskToken, Done, Membership, asking::About, records, tries::Tries};
 use crate::safeguard::Safeguard;
 
 /// The statements that no other person has heard.
@@ -146,6 +147,22 @@ impl Membership {
         {
             self.outbox.own_devices.insert(peer);
         }
+    }
+
+    /// Records that the parcels of these devices name these statements, so the devices have stored them.
+    pub(super) fn confirm_by_mail(&mut self, held: &BTreeMap<DeviceId, BTreeSet<EventId>>) -> Done {
+        // An owner who has returned waits for a comparison, which also brings the statements that she lacks.
+        if self.comeback.is_some() {
+            return Done::Stored;
+        }
+        let of_others = self.others_places().filter_map(|it| held.get(&it.device));
+        let mut heard = Vec::from_iter(of_others.flatten());
+        heard.retain(|id| self.outbox.is_unheard(**id));
+        if !heard.is_empty() {
+            self.outbox.statements.retain(|id, _| !heard.contains(&id));
+            self.store_unheard();
+        }
+        Done::Stored
     }
 
     /// Records that `peer` does not serve this device. Once it is out, that is how members answer.

@@ -546,7 +546,7 @@ fn list_obstacles(mailbox: &MailboxView) -> Vec<String> {
     of_relays.chain(list_shortfalls(mailbox)).collect()
 }
 
-/// The pause, the members who were not seen in the mailbox, and the parcels that wait.
+/// The pause, a doubtful clock, the members who were not seen in the mailbox, and the parcels that wait.
 fn list_shortfalls(mailbox: &MailboxView) -> Vec<String> {
     let missing = match mailbox.missing.as_deref().unwrap_or_default() {
         [] => None,
@@ -568,8 +568,15 @@ fn list_shortfalls(mailbox: &MailboxView) -> Vec<String> {
             who = people(&mailbox.unaware)
         )
     });
+    let clock = mailbox.is_clock_doubted.then(|| {
+        say!(
+            "members may refuse your latest messages, because this device's clock may be ahead; switch on network time",
+            "このデバイスの時計が進んでいるおそれがあり、最近のメッセージは受け取ってもらえないかもしれません。ネットワーク時刻を有効にしてください"
+        )
+    });
     let all = [
         describe_pause(mailbox),
+        clock,
         missing,
         unaware,
         describe_waiting(mailbox),

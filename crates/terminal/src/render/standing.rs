@@ -548,8 +548,8 @@ pub(super) fn not_kept(topic: &TopicView) -> Option<String> {
 pub(super) fn dated_ahead(count: u64) -> Option<String> {
     (count > 0).then(|| {
         say!(
-            "dated in the future, so no member gets them: {posts} of yours. If this machine's clock is right now, send them again: kukuri sync --resend",
-            "あなたの{posts}は日付が未来になっていて、メンバーに届きません。このデバイスの時計が今は合っているなら、送り直してください: kukuri sync --resend",
+            "dated in the future, so no member gets them: {posts} of yours. kukuri sends them again once another clock confirms yours. To do it now: kukuri sync --resend",
+            "あなたの{posts}は日付が未来になっていて、メンバーに届きません。時計が合っていると確認できしだい、自動で送り直します。今すぐ送り直すには: kukuri sync --resend",
             posts = counted::posts(count)
         )
     })

@@ -1,12 +1,10 @@
 //! Four people of whom no two are online together, once the mailbox is set up.
 
 use anyhow::Context as _;
-use kukuri_application::testing::deadline;
+use kukuri_application::{testing::deadline, views::Standing};
 use kukuri_domain::TopicName;
 use kukuri_harness::{
-    mailbox::{
-        accept, count_connections, switch_on, wait_for_dot, wait_for_proposal, wait_until_ready,
-    },
+    mailbox::{accept, count_connections, switch_on, wait_for_dot, wait_for_proposal},
     node::eventually,
     nostr_relay::{NostrRelay, RelayProgram},
     program::Kukuri,
@@ -103,7 +101,12 @@ async fn take_turns(program: RelayProgram) -> anyhow::Result<()> {
     end_sitting(oma, topic).await?;
 
     taro.up().await?;
-    wait_until_ready(taro, topic).await?;
+    let is_told = || async {
+        let standing = taro.client()?.topic(topic).await?.standing;
+        Ok((standing == Some(Standing::Out)).then_some(()))
+    };
+    let told = eventually(deadline(), is_told).await;
+    told.context("the removed member is not told")?;
     let later = taro.client()?.posts(topic, vec![evening, night]).await?;
     assert!(later.is_empty(), "the removed member reads {later:?}");
     taro.stop().await?;

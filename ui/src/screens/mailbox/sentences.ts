@@ -33,6 +33,9 @@ export function warningsOf(mailbox: MailboxView | undefined, t: Text): string[] 
   return [
     ...(pause === null ? [] : [pauseText(pause, t)]),
     ...(hasWrongClock(mailbox) ? [t.mailbox.wrongClock] : []),
+    ...(mailbox.is_clock_doubted === true && !hasWrongClock(mailbox)
+      ? [t.mailbox.doubtedClock]
+      : []),
     ...(unaware.length === 0 ? [] : [t.mailbox.unaware(unaware)]),
     ...(mailbox.runs_twice === true ? [t.mailbox.runsTwice] : []),
   ];

@@ -30,10 +30,11 @@ export function useHeard(topic: string, change: string | null): HeardView | null
   return view;
 }
 
-function useSentence({ heard, own_device }: HeardView): string {
+function useSentence({ heard, own_device, is_in_mailbox }: HeardView): string {
   const t = useText();
   const devices = useDevices((store) => store.view);
   if (heard) return t.private.heard.done;
+  if (is_in_mailbox === true) return t.private.heard.inMailbox;
   if (own_device === null) return t.private.heard.notYet;
   return t.private.heard.byOwnDevice(ownDeviceName(own_device, devices, t));
 }
@@ -59,7 +60,7 @@ export function Unheard({ topic }: { topic: string }) {
 function UnheardNotice({ view }: { view: HeardView }) {
   return (
     <div className="timeline-notice">
-      <Notice kind="warn">{useSentence(view)}</Notice>
+      <Notice kind={view.is_in_mailbox === true ? "info" : "warn"}>{useSentence(view)}</Notice>
     </div>
   );
 }

@@ -38,7 +38,9 @@ export function Reminders() {
       : steps > 0
         ? t.devices.checklist.sign(steps)
         : null;
-  const [first] = topics;
+  // A change in the mailbox arrives without this device.
+  const waiting = topics.filter((one) => one.is_in_mailbox !== true);
+  const [first] = waiting;
   const title = useTopicName(first?.topic_id ?? null);
   return (
     <div className="reminders" aria-live="polite">
@@ -63,7 +65,7 @@ export function Reminders() {
           }}
         >
           <Hourglass {...ICON} />
-          {t.private.heard.sign(isolated(title || first.topic), topics.length - 1)}
+          {t.private.heard.sign(isolated(title || first.topic), waiting.length - 1)}
         </button>
       )}
       <TopicWarnings />

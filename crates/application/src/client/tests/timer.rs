@@ -288,10 +288,9 @@ async fn a_post_that_is_sent_again_keeps_its_lifetime() {
         .edit(name(FAMILY), id, "dinner?")
         .await
         .expect("edited");
+    ken.set_timer(FAMILY, DAY).await;
     clock.set_ahead_ms(0);
     ken.connect(&hub, &[&aya], true).await;
-    aya.set_timer(FAMILY, DAY).await;
-    assert_eq!(ken.client.resend(name(FAMILY)).await, Ok(2));
     settle().await;
     let post = *aya.topic(FAMILY).await.last_post.expect("arrived");
     assert_eq!(lifetime(&post), Some(WEEK));

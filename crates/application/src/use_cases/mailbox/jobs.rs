@@ -16,20 +16,24 @@ use std::{
 
 use kukuri_domain::{
     DeviceId, EventId, SignedEvent, TopicId, UnixMs,
-    event::{INVITATION_KIND, is_post},
+    event::{INVITATION_KIND, Meaning, is_post},
     limits::{MAILBOX_BYTES_MAX, PARCEL_RECEIPTS_MAX},
     mailbox::{RelayUrl, SMALL_COPY_KIND, SmallCopy, Tweak},
     topic::GroupId,
 };
 use kukuri_protocol::mailbox::{Job, Mail, Outcome, Snapshot, TopicInput, loaded_times};
 
-use super::{open_parcel, warnings::Warnings};
+use super::{mutes, open_parcel, warnings::Warnings};
 use crate::{
     Failure,
-    engine::{Engine, Ports, Stopped, members, reserved_keys::describes_topic, talks::find_talk},
+    engine::{
+        Engine, Ports, Stopped, members, resending::list_deletion_targets,
+        reserved_keys::describes_topic, talks::find_talk,
+    },
     ports::{Identity, OwnEvents, StoreError},
     use_cases::{
         confirmations::{CHECKED_BYTES_MAX, has_confirmed},
+        devices::Devices,
         mailbox_record::{CHOICES, Choices, OUTCOMES, TopicChoice},
         recovery::{MailboxHolds, is_notice, is_warning},
         talks::Talks,
@@ -44,6 +48,7 @@ pub(super) struct Jobs {
     /// Says in which topics posts must be held back because of a lost device.
     pub(super) holds: Arc<MailboxHolds>,
     pub(super) talks: Talks,
+    pub(super) devices: Devices,
 }
 
 impl Jobs {
@@ -135,6 +140,8 @@ impl Jobs {
         for (peer, ids) in mail.receipts.into_iter().filter(|(_, ids)| !ids.is_empty()) {
             topic.take_receipts(peer, Vec::from_iter(ids)).await?;
         }
+        topic.confirm_statements(mail.held_statements).await?;
+        mutes::take(&self.devices, mail.for_own_devices).await?;
         self.engine
             .presence()
             .record_heard(id, mail.heard_at)
@@ -152,6 +159,13 @@ impl Jobs {
         topic: TopicId,
         in_parcels: BTreeSet<EventId>,
     ) -> Result<(Snapshot, BTreeSet<TopicId>), Failure> {
+        let mut is_clock_doubted = false;
+        if let Some(running) = self.engine.topic(&topic) {
+            // A relay may just have confirmed the clock, and a node that runs for one command ends soon.
+            running.correct_dates().await;
+            is_clock_doubted = running.is_clock_doubted().await;
+        }
+        let for_own_devices = mutes::load(&self.devices, &self.ports, topic).await?;
         let store = &self.ports.store;
         let query = |are_small_copies, bytes_max| OwnEvents {
             written: loaded_times(self.ports.clock.now().unix),
@@ -178,7 +192,10 @@ impl Jobs {
         for event in notices.iter().chain(&events).chain(&small_copies) {
             unwanted.remove(&event.id());
         }
-        let ended = &self.find_ended(topic, unwanted).await? | &orphans;
+        // An event that was sent again with a corrected date is no longer stored, but a deletion names it.
+        let mut ended = &unwanted & &list_deletion_targets(&events);
+        ended.extend(self.find_ended(topic, unwanted).await?);
+        ended.extend(orphans);
         events.append(&mut small_copies);
         let confirmed = self.find_confirmed(topic, &events).await?;
         // List the messages that some member has not confirmed, so that the user can be warned if they are not in the
@@ -225,6 +242,8 @@ impl Jobs {
             active_at: newest.map(|it| it.event.order().at()).unwrap_or_default(),
             members,
             has_lost_device,
+            for_own_devices,
+            is_clock_doubted,
             inviters,
         };
         Ok((snapshot, lost))
@@ -392,9 +411,10 @@ impl Jobs {
     }
 }
 
-/// Whether the user would miss an event: a post, or a key-value write that is not one of kukuri's own entries.
+/// Whether the user would miss an event: a post, an edit, or a key-value write that is not one of kukuri's own entries.
 fn is_message(event: &SignedEvent) -> bool {
     is_post(event.kind())
+        || matches!(event.meaning(), Meaning::Edit { .. })
         || event
             .entry()
             .is_some_and(|entry| !describes_topic(&entry.key))

@@ -129,6 +129,7 @@ impl Stored {
             unsent: evidence.unsent,
             left_out: warnings.count_left_out(&evidence.left_out),
             runs_twice: evidence.runs_twice,
+            is_clock_doubted: evidence.is_clock_doubted,
             pause: evidence.pause,
             waiting,
             has_log: evidence.has_log,

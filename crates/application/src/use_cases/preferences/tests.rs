@@ -325,14 +325,23 @@ async fn a_timed_mute_lasts_at_most_a_week() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_clock_that_goes_back_does_not_lengthen_a_mute() {
+async fn a_mute_survives_a_corrected_clock_and_keeps_its_length() {
+    let minutes = |count: u64| tokio::time::sleep(Duration::from_secs(count * 60));
     let clock = TokioClock::new(START);
     let hub = Hub::new();
     let ann = Device::with_clock(&hub, 1, 1, clock.clone()).await;
+    clock.set_ahead_ms(9 * HOUR_MS.cast_signed());
+    minutes(1).await;
     ann.mute_for(HOUR_MS).await;
-    clock.set_ahead_ms(-60_000);
+    minutes(20).await;
+    clock.set_ahead_ms(0);
     assert!(ann.mute().await.0);
-    clock.set_ahead_ms(-YEAR_MS);
+    minutes(39).await;
+    assert!(ann.mute().await.0);
+    minutes(2).await;
+    assert_eq!(ann.mute().await, (false, None));
+    // It does not begin again when its wrong start has come.
+    clock.set_ahead_ms(8 * HOUR_MS.cast_signed() + 1_800_000);
     assert_eq!(ann.mute().await, (false, None));
 }
 

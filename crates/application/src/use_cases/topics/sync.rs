@@ -172,9 +172,9 @@ impl Running {
     /// Syncs the events of one topic and then its files, and reports how far that got.
     async fn sync_topic(&self, topic: &TopicHandle, plan: Plan<'_>) -> Result<SyncView, Failure> {
         let id = topic.keys().id;
-        let began = self.stored.now();
         let deadline = &Deadline::new(plan.end, plan.extends, topic.keys().visibility);
         let exchange_in_time = |half: TopicHandle| async move {
+            let began = self.stored.now();
             let mut best = Comparison::Unanswered;
             // If the time runs out, `best` keeps the best result so far.
             let exchanging = Box::pin(exchange(&half, began, deadline, &mut best));
@@ -185,8 +185,14 @@ impl Running {
         let halves = [topic.plain_topic()]
             .into_iter()
             .chain(topic.circle_topic());
-        let outcomes = try_join_all(halves.map(exchange_in_time)).await?;
+        let has_misdated = topic.count_dated_ahead().await? > 0;
+        let mut outcomes = try_join_all(halves.clone().map(exchange_in_time)).await?;
         let met = outcomes.iter().any(|best| *best != Comparison::Unanswered);
+        if has_misdated && met {
+            // The member may have confirmed this machine's clock. It then needs the corrected copies too.
+            topic.correct_dates().await;
+            outcomes = try_join_all(halves.map(exchange_in_time)).await?;
+        }
         let reached = |least| outcomes.iter().all(|best| *best >= least);
         let mut missing = MissingFiles::default();
         let mut files_cut_off = false;

@@ -1,7 +1,8 @@
 //! Tells the user which of their changes to a private topic's membership have reached nobody yet.
 //!
 //! When the user leaves a topic or removes somebody, the other members go on as before until one of them has received
-//! that change, or *heard* of it. Until then the user should keep the node running.
+//! that change, or *heard* of it. Until then the user should keep the node running, unless the change waits in the
+//! mailbox.
 
 use std::collections::BTreeSet;
 
@@ -20,9 +21,10 @@ impl Local {
         let found = self.stored().find_stored_topic(topic).await?;
         let roster = self.load_roster(found.id).await?;
         let roster = roster.ok_or_else(|| Failure::not_private(&found.name))?;
-        Ok(self
+        let view = self
             .stored()
-            .build_heard_view(found.id, found.name, &roster))
+            .build_heard_view(found.id, found.name, &roster);
+        Ok(view.await)
     }
 
     /// The private topics with a change of membership from this device that no other person has heard of.
@@ -43,7 +45,7 @@ impl Local {
                 && roster.is_pending
                 && roster.has_others(stored.profile.author)
             {
-                views.push(stored.build_heard_view(id, name, &roster));
+                views.push(stored.build_heard_view(id, name, &roster).await);
             }
         }
         Ok(views)
@@ -73,8 +75,20 @@ impl Stored {
         Ok(topics)
     }
 
-    fn build_heard_view(&self, topic_id: TopicId, topic: TopicName, roster: &Roster) -> HeardView {
+    async fn build_heard_view(
+        &self,
+        topic_id: TopicId,
+        topic: TopicName,
+        roster: &Roster,
+    ) -> HeardView {
+        let status = match &self.mailboxes {
+            Some(mailboxes) if !roster.unheard.is_empty() => mailboxes.status(topic_id).await,
+            _ => None,
+        };
         HeardView {
+            is_in_mailbox: status.is_some_and(|it| {
+                it.evidence.has_log && it.evidence.deposited.is_superset(&roster.unheard)
+            }),
             topic,
             topic_id,
             heard: roster.is_heard,

@@ -1,5 +1,5 @@
 //! Invariant 4 for posts that a wrong clock has dated ahead: the device names them, and sends them again when
-//! its user asks.
+//! a second clock agrees with its own or its user asks.
 
 use super::*;
 
@@ -30,6 +30,39 @@ impl Simulation {
             }
         }
         Ok(())
+    }
+
+    /// Each misdated post that a device has withdrawn by itself has a copy. Returns `before` without those posts.
+    pub(super) fn follow_resending(
+        &mut self,
+        device: Device,
+        mut before: Disk,
+        now: &Disk,
+    ) -> Checked<Disk> {
+        let author = self.world.authors.get(device.person).copied();
+        for (topic, id) in self.ids.clone() {
+            let mut old = self.posts_dated_ahead(&before, id);
+            old.retain(|post| now.deleted.contains_key(post) && !now.has_post(id, *post));
+            let new = now.live_posts(id);
+            let new =
+                new.filter(|(new, it)| Some(it.author) == author && !before.has_post(id, *new));
+            let new = Vec::from_iter(new.map(|(new, _)| new));
+            ensure!(
+                4,
+                new.len() >= old.len(),
+                "{device} has withdrawn {} posts in {topic}, and wrote {}",
+                old.len(),
+                new.len()
+            );
+            for (old, new) in old.into_iter().zip(new) {
+                before.posts.entry(id).or_default().remove(&old);
+                before.unerased.remove(&old);
+                if self.latest_posts.get(topic) == Some(&old) {
+                    self.latest_posts.insert(topic, new);
+                }
+            }
+        }
+        Ok(before)
     }
 
     /// A `resend` has replaced each post that was dated ahead by a new one.

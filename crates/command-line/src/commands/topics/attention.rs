@@ -1,7 +1,7 @@
 //! `kukuri topic mute` and `kukuri topic mark-unread`
 
 use kukuri_application::views::TopicPreferences;
-use kukuri_node::Failure;
+use kukuri_node::{Failure, client::mailbox};
 use kukuri_terminal::{language::say, render::name_with_kind};
 use kukuri_wiring::Need;
 use serde_json::json;
@@ -22,6 +22,10 @@ pub(super) async fn mute(args: &ProfileArgs, options: &TopicMuteArgs) -> Result<
         } else {
             let is_muted = Some(!options.undo);
             client.set_topic_preferences(topic, is_muted, None).await?;
+        }
+        // The node ends with this command, and the user's other devices may get the change only through a mailbox.
+        if access.own_node().is_some() && client.own_devices().await?.devices.len() > 1 {
+            mailbox::flush_topics(client, mailbox::FLUSH_WITHIN, |_| true).await;
         }
         let view = client.topic(topic).await?;
         let mut all = client.topic_preferences().await?.into_iter();

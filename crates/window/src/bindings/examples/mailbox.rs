@@ -54,6 +54,7 @@ fn paused(pause: MailboxPause) -> MailboxView {
         unsent: 1,
         left_out: 1,
         runs_twice: true,
+        is_clock_doubted: true,
     }
 }
 
