@@ -132,8 +132,9 @@ fn a_second_topic_of_one_name_gets_a_name_of_its_own() {
     create(&mika, "family");
     accept(&mika, &ticket, &["--as", "family"]).check(REFUSED, &["another private topic"]);
     accept(&mika, &ticket, &[]).check(0, &["this one is #family-2"]);
-    let third = says(&mika, &["topic", "create", "family", "--private"]);
-    third.check(0, &["this one is #family-3"]);
+    let third = ["topic", "create", "family", "--as", "family-3"];
+    says(&mika, &third[..3]).check(REFUSED, &["another private topic #family"]);
+    ok(&mika, &third);
     says(&mika, &["topic", "rename", "family-2", "family"]).check(REFUSED, &[]);
     ok(&mika, &["topic", "rename", "family-2", "In-Laws"]);
     let expected = ["family private", "family-3 private", "in-laws private"];

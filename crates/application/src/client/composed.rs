@@ -103,7 +103,7 @@ impl Client {
     }
 
     /// Like [`create_as`](Self::create_as), unless a private topic has the name already. Returns the topic, and
-    /// whether it is new. It never gives the topic a numbered name.
+    /// whether it is new.
     ///
     /// # Errors
     /// Those of [`create_as`](Self::create_as).

@@ -421,11 +421,11 @@ requests! {
     // Private topics
 
     /// Founds a private topic. When it returns `Ok`, the topic and its keys are on the disk. This
-    /// profile calls it `local_name`; by default `name`, with a number if another private topic has that.
+    /// profile calls it `local_name`; by default `name`.
     /// `spelling` is the name as it was typed, which all members see as the title.
     ///
     /// # Errors
-    /// [`Code::Refused`] if another private topic has `local_name`; [`Code::NoNode`], [`Code::DiskFull`] and other
+    /// [`Code::Refused`] if another private topic has that name; [`Code::NoNode`], [`Code::DiskFull`] and other
     /// storage errors; then there is no topic.
     "topic.create" [Window, Browser] TopicCreate {
         name: TopicName,

@@ -665,17 +665,23 @@ async fn a_topic_keeps_its_spelling_and_a_nickname_stays_with_its_person() {
         assert_eq!(refused.map_err(|failure| failure.code), Err(Code::Usage));
     }
 
+    let again = aya.client.create_private(name(FAMILY)).await;
+    assert_eq!(again.expect_err("the name is taken").code, Code::Refused);
+    let copy = aya
+        .client
+        .create_from(name(FAMILY), name(FAMILY), Vec::new(), None, None);
+    assert_eq!(copy.await.expect_err("it is taken").code, Code::Refused);
     let second = aya
         .client
-        .create_as(name(FAMILY), None, Some(FAMILY))
+        .create_as(name(FAMILY), Some(name("in-laws")), Some(FAMILY))
         .await
         .expect("founded");
     assert_eq!(
         (second.title.as_deref(), second.original_title),
-        (Some("kitamura family-2"), original)
+        (Some("in-laws"), original)
     );
     ken.client
-        .write_entries(name(FAMILY), put(SPELLING_KEY, "Your Bank"))
+        .write_any_entries(name(FAMILY), put(SPELLING_KEY, "Your Bank"))
         .await
         .expect("written");
     assert_eq!(

@@ -102,6 +102,16 @@ pub(crate) fn check_name(name: &TopicName) -> Result<(), Failure> {
     }
 }
 
+/// Like [`naming`], for a topic that the user founds. It gets no number, because a second topic of one name is usually
+/// a repeated command.
+pub(crate) fn naming_of_founded(
+    name: &TopicName,
+    local_name: Option<TopicName>,
+) -> Result<Naming, Failure> {
+    let (Naming::Exact(name) | Naming::Like(name)) = naming(name, local_name)?;
+    Ok(Naming::Exact(name))
+}
+
 /// Checks the names of a new private topic, and decides its name on this device: `local_name` if the user chose one,
 /// and otherwise one like the founder's `name`.
 pub(crate) fn naming(name: &TopicName, local_name: Option<TopicName>) -> Result<Naming, Failure> {

@@ -205,9 +205,8 @@ pub enum TopicCommand {
         #[arg(long, requires = "from", help = shared::through_public())]
         through_public: bool,
         #[arg(help = pick(
-            "Your own name for the topic; by default its name, with a number if you have another \
-             of that name",
-            "自分だけが使うトピックの名前。既定は元の名前で、同じ名前のトピックがあれば番号が付く",
+            "Your own name for the topic; needed if you have a private topic of its name already",
+            "自分だけが使うトピックの名前。同じ名前の非公開トピックがすでにあるときは必須",
         ))]
         #[arg(long = "as", value_name = "NAME")]
         local_name: Option<String>,

@@ -67,11 +67,9 @@ pub(super) async fn create(
     let spelling = Some(name);
     let name = name.parse::<TopicName>()?;
     with_client(args, Need::Node, async |access, console| {
-        let asked = local_name.clone().unwrap_or_else(|| name.clone());
         let client = access.client();
         let earlier = client.topics().await?;
         let topic = client.create_as(name, local_name, spelling).await?;
-        remark_on_number(console, &asked, &topic);
         console.answer(&topic, render::created)?;
         if earlier.iter().all(|it| it.visibility == Visibility::Public) {
             console.remark(&render::unreviewed());
@@ -127,7 +125,6 @@ pub(super) async fn create_from(
             left_out.push(author_of(client, who).await?.pubkey);
         }
         waiting::until_connected(access, console, from).await;
-        let asked = local_name.clone().unwrap_or_else(|| name.clone());
         let create = async |through_public| {
             let created = client.create_from_with(
                 name.clone(),
@@ -141,7 +138,6 @@ pub(super) async fn create_from(
         };
         let founded = super::talks::ask_before_public(&mut through_public, create).await?;
         let held = super::talks::list_waiting(client, Some(founded.topic.id)).await;
-        remark_on_number(console, &asked, &founded.topic);
         waiting::until_own_device_has(access, console, (&founded.topic.named()).into()).await;
         let render = console.render(client.author());
         console.answer(&founded, |founded| render.founded(founded, &held))

@@ -17,8 +17,11 @@ use crate::{
     Failure,
     catalogue::problems::TalkProblem,
     engine::{
-        add_addresses, is_on_loopback, local::LocalReader, members, talks::all_talks,
-        topic_names::naming,
+        add_addresses, is_on_loopback,
+        local::LocalReader,
+        members,
+        talks::all_talks,
+        topic_names::{naming, naming_of_founded},
     },
     ports::RecordKey,
     use_cases::{
@@ -73,7 +76,7 @@ impl Running {
         spelling: Option<&str>,
     ) -> Result<TopicView, Failure> {
         let engine = self.engine.clone();
-        let naming = naming(&name, local_name)?;
+        let naming = naming_of_founded(&name, local_name)?;
         let founded = name.clone();
         let topic = apart(async move { Ok(engine.found_as(&founded, naming).await?) }).await?;
         self.keep_spelling(&topic, &name, spelling).await;

@@ -19,7 +19,7 @@ use crate::{
             all_talks,
             first_messages::{ReceivedMessages, find, list_received},
         },
-        topic_names::{check_name, naming},
+        topic_names::{check_name, naming_of_founded},
     },
     use_cases::{
         context::{Running, Stored, apart},
@@ -70,7 +70,7 @@ impl Running {
         spelling: Option<&str>,
         through_public: bool,
     ) -> Result<FoundedView, Failure> {
-        let naming = naming(&name, local_name)?;
+        let naming = naming_of_founded(&name, local_name)?;
         let from = self.resolve_writable(from).await?;
         let talks = self.talks.clone();
         let without = without.to_vec();
