@@ -47,8 +47,10 @@ pub struct Entry<'a> {
     pub value: Option<EntryValue<'a>>,
     /// From when on it counts as deleted, in the reader's clock.
     pub expires_at: Option<UnixMs>,
-    /// Whether its author only copied it into a recreated topic, and does not vouch for it.
+    /// Whether its author only repeats somebody else's write, and does not vouch for it.
     pub is_copy: bool,
+    /// Whether a node wrote it by itself, to bring back an earlier write (ADR 0117).
+    pub is_repair: bool,
 }
 
 impl Entry<'_> {
@@ -60,6 +62,11 @@ impl Entry<'_> {
     /// Whether a node wrote it by itself, to delete a value that had expired. It repeats that value's expiration.
     pub fn is_expiry(&self) -> bool {
         self.value.is_none() && self.expires_at.is_some()
+    }
+
+    /// Whether a node wrote it by itself, and no user has asked for it.
+    pub fn is_automatic(&self) -> bool {
+        self.is_expiry() || self.is_repair
     }
 }
 

@@ -6,7 +6,7 @@
 use unicode_segmentation::UnicodeSegmentation as _;
 
 use crate::{
-    entry::{Entry, EntryValue},
+    entry::{Entry, EntryKey, EntryValue},
     id::AuthorId,
     limits::{PAGE_DESCRIPTION_CHARS_MAX, TOPIC_TITLE_BYTES_MAX, TOPIC_TITLE_CHARS_MAX},
     text_form::is_deceptive,
@@ -28,6 +28,14 @@ pub enum SharedText {
 }
 
 impl SharedText {
+    /// Both texts.
+    pub const ALL: [Self; 2] = [Self::Title, Self::Description];
+
+    /// The text that this key holds, if any.
+    pub fn of_key(key: &EntryKey) -> Option<Self> {
+        Self::ALL.into_iter().find(|it| it.key() == key.as_str())
+    }
+
     /// The key of its entry.
     pub fn key(self) -> &'static str {
         match self {

@@ -82,6 +82,7 @@ mod tests {
             entries::WRITES,
             entries::OWN_WRITES,
             entries::EXPIRED,
+            entries::WON_BY,
             entries::CLOCK,
             log::DATED_AHEAD,
             timeline::LAST_POST,

@@ -9,7 +9,7 @@ import { useTopics } from "../stores/topics/topics";
 import { Button } from "./Button";
 import { Notice } from "./Notice";
 
-/** The revision of the dismissed title, by topic id. */
+/** The dismissed title, by topic id. A title that is only written again is no news. Older pages stored its revision. */
 const useSeen = create(() => kept("seen-titles", isTexts, {}));
 useSeen.subscribe((seen) => keep("seen-titles", seen));
 
@@ -18,10 +18,11 @@ export function TitleNotice({ id, onDismissed }: { id: TopicId; onDismissed: () 
   const title = useTopics((store) => store.topics.find((one) => one.id === id)?.shared_title);
   const seen = useSeen((all) => all[id]);
   const own = useOwn()?.pubkey;
-  if (title === undefined || title.revision === seen || title.by.pubkey === own) return null;
+  if (title === undefined || title.by.pubkey === own) return null;
+  if (seen === title.text || seen === title.revision) return null;
   const dismiss = () => {
     onDismissed();
-    useSeen.setState({ [id]: title.revision });
+    useSeen.setState({ [id]: title.text });
   };
   const button = (
     <Button size="small" onClick={dismiss}>

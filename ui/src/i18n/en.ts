@@ -343,6 +343,9 @@ export const en = {
     sameAuthor: "Both writes have the same clock and author. Then the greater revision counts.",
     deletes: (by: Person) => `${by.begin} deleted it.`,
     hasExpired: (time: string) => `The value was meant until ${time} and has expired.`,
+    afterRemoval: (by: Person) =>
+      `${by.whoseBegin} write arrived after they were removed from the topic.`,
+    repaired: (by: Person) => `${by.whoseBegin} device has undone the write before this one.`,
     lateHere: (loser: Person, by: string) =>
       `${loser.whoseBegin} write arrived here ${by} after the one that counts.`,
     history: "History",

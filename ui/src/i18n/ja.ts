@@ -321,6 +321,9 @@ export const ja: Text = {
     sameAuthor: "時計も書いた人も同じです。この場合は、リビジョンの大きい方が有効です。",
     deletes: (by) => `${by.begin}が削除しました。`,
     hasExpired: (time) => `${time} までの値で、期限が切れました。`,
+    afterRemoval: (by) =>
+      `${by.whoseBegin}書き込みは、その人がトピックから外された後に届きました。`,
+    repaired: (by) => `${by.whoseBegin}デバイスが、直前の書き込みを取り消しました。`,
     lateHere: (loser, by) =>
       `${loser.whoseBegin}書き込みは、有効な書き込みの ${by}後にここへ届きました。`,
     history: "履歴",

@@ -306,26 +306,11 @@ mod locks {
     use kukuri_infra_keyring::PassphraseSource;
     use kukuri_node::platform::SystemClock;
     use kukuri_wiring::{
-        Nobody, Place,
         archive::{BackupInput, BackupOutput},
         checks, report, secret_file,
     };
 
     use super::*;
-
-    fn place_of(home: &Home) -> Place {
-        let flags = vec![
-            "keyring.store=file".to_owned(),
-            format!("keyring.passphrase_file={}", text(&home.passphrase())),
-            "network.mode=serverless".to_owned(),
-            "network.bind=127.0.0.1:0".to_owned(),
-            "network.port_mapping=false".to_owned(),
-            "discovery.mdns.enabled=false".to_owned(),
-            "discovery.dht.enabled=false".to_owned(),
-        ];
-        let folder = kukuri_node::Home::locate(Some(&home.path()), "default").expect("a home");
-        Place::of(folder, flags, "kukuri", Arc::new(Nobody)).expect("valid settings")
-    }
 
     /// Whether this process holds a POSIX lock on the file.
     fn is_locked(file: &Path) -> bool {
@@ -344,7 +329,7 @@ mod locks {
     #[ignore = "starts the program: cargo xtask test slow"]
     async fn slow_the_open_database_stays_locked_whatever_else_its_process_does() {
         let home = tokio::task::block_in_place(owner);
-        let place = place_of(&home);
+        let place = home.place();
         let files = [place.home.database(), home.path().join("kukuri.db-shm")];
         let open = async |read_only| {
             let options = OpenOptions {

@@ -2,6 +2,9 @@
 
 use std::{io::ErrorKind, net::TcpListener};
 
+use kukuri_application::client::EntryWrite;
+use kukuri_domain::{EntryValue, TopicName, mailbox::PROPOSAL_KEY};
+use kukuri_wiring::{Access, Need};
 use serde_json::{Value, json};
 
 #[cfg(unix)]
@@ -45,27 +48,47 @@ fn mailbox(home: &Home) -> Value {
     json_of(home, &["topic", "mailbox", "family"])
 }
 
+/// Suggests a relay in #family. The command would first test it, so this runs a node in the test's own process.
+fn propose(home: &Home, url: &str) {
+    let value = EntryValue::Text(json!([url]).to_string().into());
+    let write = EntryWrite::new(PROPOSAL_KEY.parse().expect("a key"), Some(value));
+    let family: TopicName = "family".parse().expect("a name");
+    let place = home.place();
+    let runtime = tokio::runtime::Runtime::new().expect("a runtime");
+    runtime.block_on(Box::pin(async {
+        let opened = Box::pin(Access::open(&place, Need::Node, &|_, _| Ok(()))).await;
+        let access = opened.expect("it opens");
+        let written = access.write_any_entries(family, vec![write]).await;
+        written.expect("written");
+        access.close().await.expect("it closes");
+    }));
+}
+
 /// Ken, in whose #family Mika has proposed this relay. No node runs.
 fn ken_with_proposal(url: &str) -> Home {
+    ken_and_mika(url).0
+}
+
+/// The same, with Mika.
+fn ken_and_mika(url: &str) -> (Home, Home) {
     let mika = named("mika");
     let ken = named("ken");
     create(&mika, "family");
-    let _mika = up(&mika);
+    let mikas_node = up(&mika);
     let _ken = up(&ken);
     accept(&ken, &ok(&mika, &["topic", "invite", "family"]).out, &[]).check(0, &[]);
+    ok(&mika, &["sync", "family"]);
     let mut chat = Running::start(&mut ken.kukuri(&["join", "family"]));
     chat.wait_for("looking for members");
-    let proposal = json!([url]).to_string();
-    ok(
-        &mika,
-        &["kv", "put", "family", ".kukuri/mailbox", &proposal],
-    );
+    drop(mikas_node);
+    propose(&mika, url);
+    let _mika = up(&mika);
     chat.wait_for("suggests a mailbox");
     chat.end().check(0, &[]);
     until("ken has mika's name", || {
         mailbox(&ken)["proposal"]["by"]["name"] == "mika"
     });
-    ken
+    (ken, mika)
 }
 
 #[test]
@@ -236,7 +259,7 @@ fn slow_a_failing_mailbox_server_is_named_wherever_it_matters_and_never_in_a_rep
 #[test]
 #[ignore = "starts the program: cargo xtask test slow"]
 fn slow_accepting_a_mailbox_asks_and_takes_only_the_servers_that_it_has_shown() {
-    let ken = ken_with_proposal("ws://one.local/hidden");
+    let (ken, mika) = ken_and_mika("ws://one.local/hidden");
     let _node = up(&ken);
     let ask = |url: &str| {
         let mut terminal =
@@ -250,18 +273,10 @@ fn slow_accepting_a_mailbox_asks_and_takes_only_the_servers_that_it_has_shown() 
     assert_eq!(terminal.end(), Some(9));
 
     let mut terminal = ask("ws://one.local/hidden");
-    let other = json!(["ws://two.local"]).to_string();
+    propose(&mika, "ws://two.local");
     ok(
-        &ken,
-        &[
-            "kv",
-            "put",
-            "family",
-            ".kukuri/mailbox",
-            &other,
-            "--wait",
-            "0",
-        ],
+        &mika,
+        &["sync", "family", "--set", &crate::family::near(&ken)],
     );
     terminal.press("y\n");
     terminal.wait_for("other servers are suggested");

@@ -72,6 +72,22 @@ impl Home {
         self.folder.path().join(name)
     }
 
+    /// This profile for a node in the test's own process, with the settings that the program gets.
+    pub fn place(&self) -> kukuri_wiring::Place {
+        let flags = vec![
+            "keyring.store=file".to_owned(),
+            format!("keyring.passphrase_file={}", self.passphrase().display()),
+            "network.mode=serverless".to_owned(),
+            "network.bind=127.0.0.1:0".to_owned(),
+            "network.port_mapping=false".to_owned(),
+            "discovery.mdns.enabled=false".to_owned(),
+            "discovery.dht.enabled=false".to_owned(),
+        ];
+        let folder = kukuri_node::Home::locate(Some(&self.path()), "default").expect("a home");
+        let nobody = std::sync::Arc::new(kukuri_wiring::Nobody);
+        kukuri_wiring::Place::of(folder, flags, "kukuri", nobody).expect("valid settings")
+    }
+
     /// The address of a session bus that is not there.
     pub fn no_bus(&self) -> String {
         format!("unix:path={}", self.beside("no-bus").display())

@@ -1,8 +1,8 @@
-//! `kukuri topic title` and `kukuri topic description`.
+//! `kukuri topic title` and `kukuri topic description`, and the writes that a node repairs.
 
 use crate::{
-    family::{create, named, ok, topics},
-    program::{json_of, run},
+    family::{accept, create, named, near, ok, topics},
+    program::{json_of, run, up},
 };
 
 #[test]
@@ -76,23 +76,57 @@ fn slow_notes_and_direct_messages_that_do_not_exist_yet_get_the_right_refusal() 
 
 #[test]
 #[ignore = "starts the program: cargo xtask test slow"]
-fn slow_a_write_to_a_reserved_key_is_made_with_a_warning() {
+fn slow_no_command_writes_a_key_of_kukuri_itself() {
     let mika = named("mika");
     create(&mika, "family");
-    for (line, input, is_reserved) in [
-        ("kv put family .kukuri/title x", "", true),
-        ("kv delete family .kukuri/title", "", true),
-        (
-            "kv import family",
-            r#"{"key":".kukuri/description","value":"x"}"#,
-            true,
-        ),
-        ("kv put family .kukuri/other x", "", false),
+    for (line, input) in [
+        ("kv put family .kukuri/title x", ""),
+        ("kv put family .kukuri/other x", ""),
+        ("kv delete family .kukuri/title", ""),
+        ("kv delete family --prefix .kukuri/", ""),
+        ("kv import family", r#"{"!first":"1",".kukuri/timer":"x"}"#),
+        ("shell family", "put .kukuri/title x\n"),
     ] {
-        let args = Vec::from_iter(line.split(' ').chain(["--wait", "0"]));
-        let said = run(&mut mika.kukuri(&args), input);
-        said.check(0, &[]);
-        let has_warning = said.err.contains("remove that setting for all members");
-        assert_eq!(has_warning, is_reserved, "{said:#?}");
+        let said = run(&mut mika.kukuri(&Vec::from_iter(line.split(' '))), input);
+        said.check(9, &["hold the topic's own settings"]);
+    }
+    let listed = json_of(&mika, &["kv", "list", "family"]);
+    assert_eq!(listed["entries"], serde_json::json!([]));
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_sync_undoes_the_write_of_a_removed_member() {
+    let [aya, ken, pi] = ["aya", "ken", "pi"].map(named);
+    create(&aya, "lab");
+    let ayas_node = up(&aya);
+    let pis_node = up(&pi);
+    let ticket = ok(&aya, &["topic", "invite", "lab"]).out;
+    for member in [&pi, &ken] {
+        accept(member, &ticket, &[]).check(0, &[]);
+    }
+    ok(&aya, &["kv", "put", "lab", "port", "80"]);
+    ok(&ken, &["sync", "lab"]);
+    drop(pis_node);
+    let key = json_of(&ken, &["identity", "show"])["pubkey"].clone();
+    let key = key.as_str().expect("a key");
+    ok(&aya, &["topic", "remove", "lab", key, "--yes"]);
+    drop(ayas_node);
+
+    let _pis_node = up(&pi);
+    let peer = near(&pi);
+    let beside_pi = |home, line: &str| {
+        ok(
+            home,
+            &Vec::from_iter(line.split(' ').chain(["--set", &peer])),
+        );
+    };
+    beside_pi(&ken, "kv put lab port 666 --require-receipt");
+    assert_eq!(ok(&pi, &["kv", "get", "lab", "port"]).out, "666");
+    beside_pi(&aya, "sync lab");
+    assert_eq!(ok(&pi, &["kv", "get", "lab", "port"]).out, "80");
+    let why = ok(&aya, &["kv", "why", "lab", "port"]).out;
+    for mark in ["restored automatically", "arrived after the removal"] {
+        assert!(why.contains(mark), "{why}");
     }
 }

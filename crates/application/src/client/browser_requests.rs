@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use futures_util::future::BoxFuture;
-use kukuri_domain::{EventId, TopicRef, mailbox::PROPOSAL_KEY};
+use kukuri_domain::{EventId, TopicRef};
 use kukuri_protocol::membership::Command;
 use serde_json::{Value, json};
 use tracing::{Instrument as _, error_span};
@@ -286,13 +286,6 @@ impl Client {
                 Request::MailboxReplace { topic } => {
                     let replacing = node()?.replace_relays(&topic, by);
                     json!(replacing.instrument(span).await?)
-                }
-                // Writing this key directly would propose relays to the members, without a record that this browser did it.
-                Request::KvWrite { writes, .. }
-                    if writes.iter().any(|it| it.key.as_str() == PROPOSAL_KEY) =>
-                {
-                    let method = format!("kv.write {PROPOSAL_KEY}");
-                    return Err(BrowserProblem::MethodNotForBrowser { method }.into());
                 }
                 request => self.call_recording_invites(browser, request).await?,
             })

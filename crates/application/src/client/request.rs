@@ -161,7 +161,7 @@ requests! {
     /// # Errors
     /// [`Code::Database`].
     "topic.left" [Window, Browser] TopicLeft -> Vec<LeftTopicView>,
-    pub fn left_topics = local.stored().list_left_topics();
+    pub fn left_topics = local.stored().list_left_views();
 
     /// Deletes the posts, the membership log and the keys of a topic of which this device is no longer a member. Nobody
     /// is told.
@@ -574,7 +574,7 @@ requests! {
         person: AuthorId,
         #[serde(default)] since: Option<EventId>,
     } -> (),
-    pub fn remove_member = local.node()?.run_command(&topic, Command::Remove { person, since });
+    pub fn remove_member = local.node()?.remove_member(&topic, person, since);
 
     /// The members who have lost a device, and ask this person to confirm a new key.
     ///

@@ -249,4 +249,21 @@ impl Client {
         let writes = writes.into_iter().map(EntryForm::from).collect();
         self.write_forms(topic, writes).await
     }
+
+    /// Writes entries as an older or a modified program can, also under `.kukuri/`. It needs a node in this process.
+    ///
+    /// # Errors
+    /// Those of [`write_entries`](Self::write_entries).
+    #[cfg(feature = "testing")]
+    pub async fn write_any_entries(
+        &self,
+        topic: impl Into<TopicRef>,
+        writes: Vec<EntryWrite>,
+    ) -> Result<Vec<EntryView>, Failure> {
+        let super::Way::Local(local) = &self.way else {
+            return Err(Failure::closed());
+        };
+        let topic = topic.into();
+        Box::pin(local.node()?.write_any_entries(&topic, writes)).await
+    }
 }

@@ -10,6 +10,7 @@ mod export;
 mod in_step;
 mod late;
 mod reads;
+mod repairs;
 mod resending;
 mod shared_secret;
 mod shared_texts;

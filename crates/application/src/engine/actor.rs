@@ -228,6 +228,7 @@ impl Actor {
             attention: attention.clone(),
             last_own_at: Arc::new(last_own_at.into()),
             entry_writing: Arc::default(),
+            repair_due: Arc::default(),
             audience: audience.clone(),
             cache: Arc::default(),
             group: group.as_ref().map(|group| group.handle.clone()),
@@ -292,6 +293,10 @@ impl Actor {
                 outgoing,
             ));
         }
+        let mut repairing = TaskSet::new();
+        if self.group.is_some() {
+            repairing.spawn(self.handle.clone().follow_repairs());
+        }
         // Give the session its starting state. In a circle topic, that includes who is approved.
         self.tell_horizon();
         self.tell_full();
@@ -336,6 +341,7 @@ impl Actor {
             }
             self.yield_to_subscribers().await;
         }
+        drop(repairing);
         self.finish().await;
     }
 

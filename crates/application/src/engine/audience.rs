@@ -14,7 +14,9 @@ use tokio::sync::{Notify, OwnedMutexGuard, broadcast};
 
 use crate::{
     engine::{
-        changes::ChangeLog, pins::pinned_by, reserved_keys::describes_topic,
+        changes::ChangeLog,
+        pins::pinned_by,
+        reserved_keys::{describes_topic, is_reserved},
         second_clock::SecondClock,
     },
     views::{AuthorView, Changed, NamedTopic, NodeEvent, TopicEvent},
@@ -212,9 +214,9 @@ impl Audience {
             return None;
         }
         if let TopicEvent::Entry { entry } = &event
-            && let Some(id) = pinned_by(&entry.key)
+            && is_reserved(&entry.key)
         {
-            return Some(TopicEvent::PostChanged { id });
+            return pinned_by(&entry.key).map(|id| TopicEvent::PostChanged { id });
         }
         if let Some(author) = doer(&mut event) {
             let muted = self.muted.read().unwrap_or_else(PoisonError::into_inner);

@@ -8,12 +8,15 @@
 
 use std::{
     collections::{BTreeSet, HashMap},
-    sync::Mutex,
+    sync::{Arc, Mutex},
 };
 
 use kukuri_domain::{EventId, Hlc, SignedEvent, VerifiedEvent, timer::Timer};
 
-use crate::{engine::lock, ports::TopicBook};
+use crate::{
+    engine::{lock, repairs::Rights},
+    ports::TopicBook,
+};
 
 /// How long the user's own writes stay in `OwnWrites` at most. Members fetch a burst of writes within seconds.
 pub(super) const OWN_WRITES_KEPT_MS: u64 = 10_000;
@@ -64,6 +67,8 @@ pub(crate) struct TopicCache {
     /// stored before this was read. A write with a greater one is the new value of its key, so the database need not be
     /// asked which write has won.
     pub(super) shown_clock: Cached<Hlc>,
+    /// Whose key-value writes may stand in a private topic.
+    pub(super) rights: Cached<Arc<Rights>>,
 }
 
 /// This device's latest committed key-value writes.

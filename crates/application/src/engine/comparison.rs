@@ -175,6 +175,12 @@ impl TopicHandle {
                 Ok(false) => {}
                 Err(error) => tracing::debug!(%error, "expired values stay for now"),
             }
+            // The same goes for repairs, and this device now has every earlier value that the member has.
+            match self.repair_entries().await {
+                Ok(true) => return Ok(different),
+                Ok(false) => {}
+                Err(error) => tracing::debug!(%error, "values are not repaired for now"),
+            }
             return Ok(Comparison::Equal);
         }
         let is_full = self.limits().await.is_some_and(|limits| limits.is_full);

@@ -29,7 +29,7 @@ use super::{
 use crate::ports::{IdentityError, StoredEntry};
 
 /// The most writes in one commit. Signing and checking that many takes about 20 ms.
-const COMMIT_WRITES_MAX: usize = 256;
+pub(super) const COMMIT_WRITES_MAX: usize = 256;
 
 /// A condition of a write. It is checked against this device's store only.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -150,7 +150,10 @@ impl TopicHandle {
     }
 
     /// Signs and stores writes, many in each commit, and hands them to the neighbours.
-    async fn publish_writes(&self, drafts: Vec<Draft>) -> Result<Vec<Posted>, PostError> {
+    pub(super) async fn publish_writes(
+        &self,
+        drafts: Vec<Draft>,
+    ) -> Result<Vec<Posted>, PostError> {
         let verifier = Verifier::default();
         let mut posted = Vec::with_capacity(drafts.len());
         let mut drafts = drafts.into_iter();
@@ -185,7 +188,7 @@ impl TopicHandle {
     /// loses against whatever was written here since. A value that has expired becomes a deletion.
     ///
     /// The user vouches only for what they wrote on this device. Anything else is marked as a copy, even if it has
-    /// their name, because a thief can sign with that.
+    /// their name, because a thief can sign with that. So is a repair, which may repeat a thief's value.
     pub(crate) async fn copy_entries(
         &self,
         from: TopicId,
@@ -199,7 +202,7 @@ impl TopicHandle {
             let entry = write.entry()?;
             let tag = self.keys.tag();
             let clock = entry.rank.clock;
-            let is_copy = entry.is_copy || !written_here.contains(&write.id());
+            let is_copy = entry.is_copy || entry.is_repair || !written_here.contains(&write.id());
             if !entry.is_live(now) {
                 return Some(Draft::entry(tag, &entry.key, None, clock, None).copied(is_copy));
             }
@@ -241,7 +244,7 @@ impl TopicHandle {
                 let clock = Hlc::after(entry.rank.clock, UnixMs(0));
                 let tag = self.keys.tag();
                 let draft = Draft::entry(tag, &entry.key, None, clock, entry.expires_at);
-                Some(draft.copied(entry.is_copy))
+                Some(draft.marked_like(&entry))
             };
             let drafts: Vec<Draft> = expired.iter().filter_map(delete).collect();
             let deleted = self.publish_writes(drafts).await?.len();
@@ -295,7 +298,7 @@ impl TopicHandle {
         let expires_at = value.expires_at;
         let draft = Draft::entry(tag, &value.key, value.value.as_ref(), clock, expires_at);
         let draft = draft.holding(own.event.files().first());
-        self.publish(draft.copied(value.is_copy)).await.map(drop)
+        self.publish(draft.marked_like(&value)).await.map(drop)
     }
 
     /// Removes from the store the user's writes that members would refuse as future-dated. Those that were still the
@@ -344,7 +347,7 @@ impl TopicHandle {
             let value = entry.value.as_ref();
             let draft = Draft::entry(tag, &entry.key, value, clock, expires_at);
             let draft = draft.holding(event.files().first());
-            self.publish(draft.copied(entry.is_copy)).await?;
+            self.publish(draft.marked_like(&entry)).await?;
         }
         Ok(members)
     }

@@ -184,6 +184,8 @@ pub struct TopicHandle {
     /// Held while key-value entries or small copies of pictures are written, and while events are deleted or sent
     /// again, so that these steps cannot interleave.
     pub(super) entry_writing: Arc<Mutex<()>>,
+    /// Notified when a key-value write was stored that may need a repair.
+    pub(super) repair_due: Arc<Notify>,
     pub(super) audience: Arc<Audience>,
     pub(crate) cache: Arc<TopicCache>,
     /// The handle of the membership, in a private topic.

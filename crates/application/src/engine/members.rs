@@ -228,6 +228,17 @@ pub(crate) fn admins(roster: &Roster) -> Vec<AuthorId> {
     admins.map(|admin| admin.author.pubkey).collect()
 }
 
+/// The people whose title, description and photo of the topic count: the owners and admins, also after they have left.
+/// Somebody who was removed, or whose devices have locked each other out, is not among them.
+pub(crate) fn editors(roster: &Roster) -> Vec<AuthorId> {
+    let locked_out = members(roster).locked_out;
+    let admins = roster.state.members.values().filter(|key| key.is_admin);
+    let people = admins.flat_map(|key| key.people.iter().copied());
+    people
+        .filter(|person| locked_out.iter().all(|out| out.pubkey != *person))
+        .collect()
+}
+
 /// The people who have entered with the owner key, even if they are no longer members: the founder, and whoever used a
 /// file with that key. The set only grows.
 pub(crate) fn owners(roster: &Roster) -> BTreeSet<AuthorId> {

@@ -2,7 +2,7 @@
 //!
 //! They hold the spelling of its name, its title and description, a proposal for a mailbox, its timer for disappearing
 //! messages, and the links between two topics if the owner has replaced one by the other after a theft. Lists of
-//! entries and the events for subscribers leave them out.
+//! entries and the events for subscribers leave them out, and no caller may write one.
 
 use kukuri_domain::{
     EntryKey,
@@ -11,7 +11,8 @@ use kukuri_domain::{
     timer::TIMER_KEY,
 };
 
-use super::{pins::pinned_by, topic_names::SPELLING_KEY};
+use super::topic_names::SPELLING_KEY;
+use crate::{Failure, catalogue::problems::PostProblem};
 
 /// The key by which a topic that was recreated after a theft names the old one. Its value is the old topic's id.
 pub(crate) const OFFER_KEY: &str = ".kukuri/replaces";
@@ -20,10 +21,17 @@ pub(crate) const OFFER_KEY: &str = ".kukuri/replaces";
 /// that the thief, who can still write in the old topic, cannot take the warning back.
 pub(crate) const NOTICE_KEY: &str = ".kukuri/replaced";
 
-/// Whether kukuri keeps a fact about the topic or a pin under this key. Lists of entries leave it out, but a caller who
-/// names it can write it.
-pub fn is_reserved(key: &EntryKey) -> bool {
-    describes_topic(key) || pinned_by(key).is_some()
+/// Whether the key belongs to kukuri itself. That includes keys which only a later version uses.
+pub(crate) fn is_reserved(key: &EntryKey) -> bool {
+    key.as_str().starts_with(".kukuri/")
+}
+
+/// Refuses a caller's write to a reserved key, or to all keys with this prefix.
+pub(crate) fn check_writable(key: &EntryKey) -> Result<(), Failure> {
+    if is_reserved(key) {
+        return Err(PostProblem::ReservedKey { key: key.clone() }.into());
+    }
+    Ok(())
 }
 
 /// Whether a write to this key changes the view of its topic.

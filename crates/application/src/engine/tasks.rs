@@ -622,8 +622,12 @@ pub(super) async fn show_entries(topic: TopicHandle, written: Vec<SignedEvent>) 
     let winners = find_winners(&topic, &written).await.unwrap_or_else(none_of);
     let now = topic.ports.clock.now().unix;
     let entries = winners.into_iter();
-    let entries = entries.filter_map(|stored| EntryView::counting(stored, now));
-    Done::Entries(entries.map(|entry| TopicEvent::Entry { entry }).collect())
+    let mut entries = Vec::from_iter(entries.filter_map(|stored| EntryView::counting(stored, now)));
+    if let Err(error) = topic.review_writes(&written, &mut entries).await {
+        tracing::debug!(%error, "new writes were not checked against the members");
+    }
+    let events = entries.into_iter().map(|entry| TopicEvent::Entry { entry });
+    Done::Entries(events.collect())
 }
 
 /// Returns those of the new key-value writes that are now the values of their keys.

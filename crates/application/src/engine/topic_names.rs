@@ -257,6 +257,9 @@ pub async fn list_left(book: &dyn TopicBook) -> Result<Vec<LeftTopicView>, Store
                 has_owner_key,
                 is_talk,
                 is_replaced: Stopped::of(&records) == Some(Stopped::Moved),
+                title: None,
+                shared_title: None,
+                description: None,
             });
         }
     }

@@ -5,13 +5,16 @@
 //! decides which write wins, and this module must never decide that itself.
 
 use data_encoding::BASE64;
-use kukuri_domain::{Attachment, EntryKey, EntryValue, TopicId, TopicRef, timer::TIMER_KEY};
+use kukuri_domain::{Attachment, EntryKey, EntryValue, TopicId, TopicRef};
 use serde::{Deserialize, Serialize};
 
 use crate::{
     Failure,
     catalogue::problems::{FrontEndProblem, PostProblem},
-    engine::{Condition, EntryWrite, Posted, TopicHandle, reserved_keys::is_reserved},
+    engine::{
+        Condition, EntryWrite, Posted, TopicHandle,
+        reserved_keys::{check_writable, is_reserved},
+    },
     ports::{EntryPage, StoredEntry},
     use_cases::{
         context::{Local, Running},
@@ -168,6 +171,16 @@ impl Running {
         let writes = writes.into_iter().map(EntryWrite::try_from);
         let writes: Vec<EntryWrite> = writes.collect::<Result<_, _>>()?;
         check_count(writes.len())?;
+        writes.iter().try_for_each(|it| check_writable(&it.key))?;
+        self.write_any_entries(topic, writes).await
+    }
+
+    /// Like [`write_entries`](Self::write_entries), but also for the keys that belong to kukuri itself.
+    pub(crate) async fn write_any_entries(
+        &self,
+        topic: &TopicRef,
+        writes: Vec<EntryWrite>,
+    ) -> Result<Vec<EntryView>, Failure> {
         let handle = self.resolve_writable(topic).await?;
         // The user's devices sync through a hidden private topic. Its entries make them join and leave topics and share
         // secret keys, so a caller must not write those. Only preferences are allowed, because the desktop app of
@@ -176,18 +189,6 @@ impl Running {
             |write: &EntryWrite| preferences::changed_by(write.key.as_str()).is_some();
         if handle.keys().is_of_devices() && !writes.iter().all(is_preference) {
             return Err(FrontEndProblem::DevicesTopic.into());
-        }
-        let sets_timer =
-            |write: &EntryWrite| write.key.as_str() == TIMER_KEY && write.value.is_some();
-        if writes.iter().any(sets_timer) {
-            // The timer for disappearing messages is an entry too. A direct message (`talk`) may get one only once both
-            // people have joined. Until then its messages travel through another topic, where they would not disappear.
-            // The user's notes, a direct message with themselves, need not wait.
-            let talk = self.build_topic_view(&handle).await?.talk;
-            let me = self.stored.profile.author;
-            if talk.is_some_and(|talk| talk.with.pubkey != me && talk.has_come != Some(true)) {
-                return Err(PostProblem::TimerNeedsOpenTalk.into());
-            }
         }
         let posted = handle.write_entries(writes).await?;
         Ok(self.build_entry_views(&handle, posted))
@@ -202,6 +203,7 @@ impl Running {
         ttl_ms: Option<u64>,
         only_if: Option<Condition>,
     ) -> Result<EntryView, Failure> {
+        check_writable(&key)?;
         let handle = &self.resolve_writable(topic).await?;
         if handle.keys().is_of_devices() {
             return Err(FrontEndProblem::DevicesTopic.into());
@@ -340,12 +342,20 @@ impl Local {
         Ok(history)
     }
 
-    /// Adds to each entry that holds a file how much of that file is on this device.
+    /// Marks the entries that came after their author's removal, and adds to each that holds a file how much of that
+    /// file is on this device.
     async fn complete_entries(
         &self,
         topic: TopicId,
         entries: &mut [EntryView],
     ) -> Result<(), Failure> {
+        let me = self.stored().profile.author;
+        if entries.iter().any(|entry| entry.author.pubkey != me) {
+            let removals = self.load_removals(topic).await?;
+            for entry in entries.iter_mut() {
+                entry.mark_if_after(&removals);
+            }
+        }
         if entries.iter().all(|entry| entry.file.is_none()) {
             return Ok(());
         }

@@ -21,7 +21,7 @@ use serde::Serialize;
 
 use crate::{
     catalogue::failure::Failure,
-    engine::Stopped,
+    engine::{Stopped, repairs::REMOVED_HERE},
     ports::{
         EventStore, FileChange, GroupChange, GroupSecretName, JoinedTopic, Origin, PeerContact,
         Salvage, SalvagedEvents, StoredGroup, TopicBook, founded_name,
@@ -170,6 +170,8 @@ async fn write_groups(
         match membership.filter(|_| group.founded.is_some()) {
             Some(membership) => {
                 let shut_out = salvage.shut_out.iter().filter(|(topic, _)| *topic == id);
+                // The rescued writes all arrive anew, so each one of a removed member would be undone as late.
+                stored.records.remove(REMOVED_HERE.name());
                 let records = stored.records.into_iter();
                 let change = GroupChange {
                     statements: stored.statements,

@@ -36,12 +36,12 @@ impl Running {
         if !admins.contains(&me) {
             return Err(MemberProblem::NotAnAdmin.into());
         }
-        // The same text of another admin is written again, so that it still counts after that admin has left.
+        // The same text of another admin is written again, so that it still counts after that admin is removed.
         if current == text.clone().map(|text| (me, text)) {
             return Ok(None);
         }
         let change = write(which.key(), text)?;
-        let mut written = self.write_entries(topic, vec![change.into()]).await?;
+        let mut written = self.write_any_entries(topic, vec![change]).await?;
         Ok(written.pop().map(|entry| SentView {
             id: entry.revision,
             state: entry.state,

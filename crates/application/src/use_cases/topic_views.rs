@@ -21,7 +21,7 @@ use crate::{
         talks::views::TalkDetails,
     },
     views::{
-        LimitsView, Standing, TopicView,
+        LeftTopicView, LimitsView, Standing, TopicView,
         topic_parts::{Activity, TopicDetails, TopicState},
     },
 };
@@ -68,6 +68,23 @@ impl Stored {
         let mut view = self.build_topic_views(topics).await?.remove(0);
         view.standing = (view.visibility == Visibility::Private).then_some(Standing::Left);
         Ok(view)
+    }
+
+    /// Lists the private topics that were left, with their titles and descriptions.
+    pub(crate) async fn list_left_views(&self) -> Result<Vec<LeftTopicView>, Failure> {
+        let mut left = self.list_left_topics().await?;
+        let mut groups = Vec::from_iter(left.iter_mut().filter(|topic| !topic.is_talk));
+        if !groups.is_empty() {
+            let topics = groups.iter();
+            let topics = topics.map(|it| JoinedTopic::private(it.id, it.name.clone(), self.now()));
+            let views = self.describe_topics(topics.collect()).await?;
+            for (topic, view) in groups.iter_mut().zip(views) {
+                topic.title = view.title.filter(|_| view.shared_title.is_some());
+                topic.shared_title = view.shared_title;
+                topic.description = view.description;
+            }
+        }
+        Ok(left)
     }
 
     /// Returns a view for each of `topics`, in the same order. Only its membership log has the current epoch of a

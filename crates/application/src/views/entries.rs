@@ -7,7 +7,7 @@ use data_encoding::BASE64;
 use kukuri_domain::{EntryKey, EntryValue, EventId, Hlc, UnixMs, entry::EntryRank};
 use serde::{Deserialize, Serialize};
 
-use super::{AuthorView, FileView, json};
+use super::{AuthorView, FileView, RemovalView, json};
 use crate::ports::{PostState, StoredEntry};
 
 /// What became of a write.
@@ -65,10 +65,18 @@ pub struct EntryView {
     pub state: PostState,
     /// Whether it is the current value, was replaced, or leaves the key empty.
     pub outcome: Outcome,
-    /// Whether its author only copied it when the topic was recreated, and does not vouch for it. Absent if not.
+    /// Whether its author only repeats somebody else's write, and does not vouch for it. Absent if not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_copy: bool,
+    /// Whether its author's node wrote it by itself, to undo the write before it. Absent if not.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_repair: bool,
+    /// Whether it arrived after its author was removed from the topic. Absent if not.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_after_removal: bool,
 }
 
 impl EntryView {
@@ -112,8 +120,17 @@ impl EntryView {
             state: stored.state,
             outcome,
             is_copy: entry.is_copy,
+            is_repair: entry.is_repair,
+            is_after_removal: false,
             key: entry.key,
         })
+    }
+
+    /// Sets `is_after_removal` by the topic's removals.
+    pub(crate) fn mark_if_after(&mut self, removals: &[RemovalView]) {
+        self.is_after_removal = removals.iter().any(|removal| {
+            removal.precedes_times(self.author.pubkey, self.written_at, self.received_at)
+        });
     }
 
     /// Whether it is the deletion that the writer's node makes by itself after a value has expired.

@@ -5,7 +5,7 @@
 //! text of an invite. Each person has a *member key*, which gives their devices access. The *owner key* founded the
 //! topic and names its admins.
 
-use kukuri_domain::{AuthorId, EventId, PeerId, TopicId, TopicName, UnixMs};
+use kukuri_domain::{AuthorId, EventId, PeerId, SignedEvent, TopicId, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
 
 use super::{AuthorView, PostView, json};
@@ -299,18 +299,32 @@ pub struct RemovalView {
 }
 
 impl RemovalView {
-    /// Whether the removed person wrote this post after the removal. They could backdate it, so its time of arrival
-    /// decides where possible.
+    /// Whether the removed person wrote this post after the removal.
     pub fn is_before(&self, post: &PostView) -> bool {
+        self.precedes(&post.event, post.received_at)
+    }
+
+    /// The same for any event.
+    pub(crate) fn precedes(&self, event: &SignedEvent, received_at: UnixMs) -> bool {
+        self.precedes_times(event.author(), event.order().at(), received_at)
+    }
+
+    /// The test itself. The person could backdate an event, so its time of arrival decides where possible.
+    pub(super) fn precedes_times(
+        &self,
+        author: AuthorId,
+        written_at: UnixMs,
+        received_at: UnixMs,
+    ) -> bool {
         let came_at = if self.was_here {
-            post.received_at
+            received_at
         } else {
-            // This device joined later, so every post arrived here after the removal. Only the post's own time is left
-            // to go by.
-            post.event.order().at()
+            // This device joined later, so every event arrived here after the removal. Only the event's own time is
+            // left to go by.
+            written_at
         };
         // Compare whole seconds, because the time of a statement has no milliseconds.
-        post.event.author() == self.person && came_at.secs() > self.at.secs()
+        author == self.person && came_at.secs() > self.at.secs()
     }
 }
 

@@ -123,6 +123,18 @@ pub struct LeftTopicView {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_replaced: bool,
+    /// What to call it, as in the view of a joined topic. Absent unless an admin has set a title.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub title: Option<String>,
+    /// The title that an admin has set.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub shared_title: Option<Box<SharedTextView>>,
+    /// The description that an admin has set.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub description: Option<Box<SharedTextView>>,
 }
 
 /// What the other members lose if the user leaves a topic. All false in a public topic and in a direct message.

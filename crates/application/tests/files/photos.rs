@@ -123,6 +123,33 @@ async fn only_an_admin_chooses_the_picture_of_a_private_topic() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_topics_photo_outlasts_the_leaving_and_the_removal_of_its_admin() {
+    let world = World::default();
+    let [ann, bob, eve] = world.family(FileSettings::default()).await;
+    let admin = bob.client.author();
+    ann.client.name_admin(home(), admin).await.expect("named");
+    settle().await;
+    let house = picture(1, KIB);
+    let path = bob.form("house.jpg", &house).path;
+    let set = bob.client.set_photo(Some(home().into()), &path, None);
+    set.await.expect("set");
+    let check = async || {
+        settle().await;
+        for device in [&ann, &bob, &eve] {
+            let topics = device.client.photos().await.expect("listed").topics;
+            let files = Vec::from_iter(topics.iter().map(|it| it.photo.file));
+            assert_eq!(files, [id_of(&house)]);
+        }
+    };
+    check().await;
+    bob.client.leave(home()).await.expect("left");
+    check().await;
+    let removed = ann.client.remove_member(home(), admin, None).await;
+    removed.expect("removed");
+    check().await;
+}
+
+#[tokio::test(start_paused = true)]
 async fn photos_that_were_set_under_a_clock_that_was_ahead_can_be_replaced() {
     const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
     let world = World::default();

@@ -84,6 +84,8 @@ pub struct Write {
     pub value: Option<String>,
     /// `None` for a photo.
     pub clock: Option<Hlc>,
+    /// Whether a node wrote it to undo another write.
+    pub is_repair: bool,
 }
 
 /// An event that only its author and one other person can open.
@@ -215,6 +217,7 @@ impl Disk {
                 key: entry.key.as_str().to_owned(),
                 value: value.map(|it| String::from_utf8_lossy(it.as_bytes()).into_owned()),
                 clock: Some(entry.rank.clock),
+                is_repair: entry.is_repair,
             };
             self.writes.insert(event.id(), write);
             let files = event.files().into_iter();
@@ -233,6 +236,7 @@ impl Disk {
                 key: PHOTO_KEY.to_owned(),
                 value: event.files().first().map(|file| file.id.to_string()),
                 clock: None,
+                is_repair: false,
             };
             self.writes.insert(event.id(), write);
         } else {

@@ -18,7 +18,7 @@ async fn propose(by: &Person, relays: &[&str]) {
     let value = EntryValue::new(serde_json::to_vec(relays).expect("JSON")).expect("a value");
     let write = EntryWrite::new(PROPOSAL_KEY.parse().expect("a key"), Some(value));
     by.client()
-        .write_entries(home(), vec![write])
+        .write_any_entries(home(), vec![write])
         .await
         .expect("written");
     settle().await;

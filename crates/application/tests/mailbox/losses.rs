@@ -108,7 +108,7 @@ async fn an_overwritten_notice_reaches_a_member_who_is_away_for_40_days() {
     let overwrite = async || {
         let write = EntryWrite::new(".kukuri/replaced".parse().expect("a key"), None);
         ken.client()
-            .write_entries(home(), vec![write])
+            .write_any_entries(home(), vec![write])
             .await
             .expect("written");
         settle().await;

@@ -17,7 +17,7 @@ use std::time::{Duration, Instant};
 
 use kukuri_application::{
     catalogue::problems::AttachmentProblem,
-    engine::{Condition, reserved_keys::is_reserved},
+    engine::Condition,
     views::{EntryView, NamedTopic},
 };
 use kukuri_domain::{EntryKey, TopicRef};
@@ -353,23 +353,11 @@ impl<'a> KvTopic<'a> {
         ))
     }
 
-    /// Warns before a write to a key that kukuri itself uses. It does not refuse, because scripts may rely on the write.
-    fn warn_if_reserved(&self, key: &EntryKey) {
-        if is_reserved(key) {
-            self.console.warn(&say!(
-                "kukuri keeps a setting of the topic under {name}; writing or deleting this key can change or remove that setting for all members",
-                "{name} には kukuri がトピックの設定を保存しています。書き込みや削除をすると、メンバー全員の設定が変わったり消えたりすることがあります",
-                name = quoting::quoted(key.as_str())
-            ));
-        }
-    }
-
     /// Makes one write.
     pub async fn write(&self, write: Write) -> Result<EntryView, Failure> {
         let Write {
             entry: write, file, ..
         } = write;
-        self.warn_if_reserved(&write.key);
         if let Some(file) = file {
             let EntryWrite {
                 key,

@@ -45,6 +45,9 @@ use crate::{
 /// How often it is looked at what no event tells: whether a member holds the same.
 const LOOK_EVERY: Duration = Duration::from_millis(200);
 
+/// How long a removal waits for the events that this device has missed while no node ran.
+const SYNC_BEFORE_REMOVAL: Duration = Duration::from_secs(5);
+
 /// Does something with a private topic, by a node that has joined its topics. A name that is none is
 /// refused before a node starts.
 pub(super) async fn with_topic<F>(args: &ProfileArgs, topic: &str, work: F) -> Result<(), Failure>
@@ -450,6 +453,11 @@ pub(super) async fn remove(args: &ProfileArgs, options: &RemoveArgs) -> Result<(
                 let message = words!("nobody was removed", "誰も外していません");
                 return Err(Failure::new(Code::Refused, message));
             }
+        }
+        // What the person wrote before now would be undone if it arrived after the removal, so fetch it first.
+        if access.own_node().is_some() {
+            // A sync that fails must not keep anybody from being removed.
+            let _ = super::sync::events(client, console, topic.clone(), SYNC_BEFORE_REMOVAL).await;
         }
         let removed = client.remove_member(topic, person.pubkey, since);
         waiting::announced(console, waiting::comparing_logs(), removed).await?;

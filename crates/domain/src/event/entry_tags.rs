@@ -22,8 +22,11 @@ const BASE64: &str = "base64";
 /// Tag, without a value, of a write that deletes.
 const DELETED_TAG: &str = "deleted";
 
-/// Tag, without a value, of a write that its author only copied from another topic.
+/// Tag, without a value, of a write that its author only copied from somebody else's.
 const COPIED_TAG: &str = "copied";
+
+/// Tag, without a value, of a write that brings back an earlier one.
+const REPAIR_TAG: &str = "repair";
 
 impl Draft {
     /// A write to an entry (kind 30078): a value, or `None` to delete the key. With `expires_at`
@@ -61,6 +64,21 @@ impl Draft {
         }
         self
     }
+
+    /// Marks this write to an entry as a repair, if `is_repair`; see [`Entry::is_repair`].
+    #[must_use]
+    pub fn repairing(mut self, is_repair: bool) -> Self {
+        if is_repair {
+            self.tags.push(vec![REPAIR_TAG.to_owned()]);
+        }
+        self
+    }
+
+    /// Gives this write the marks of the one from which a node derives it.
+    #[must_use]
+    pub fn marked_like(self, source: &Entry<'_>) -> Self {
+        self.copied(source.is_copy).repairing(source.is_repair)
+    }
 }
 
 /// The write that an event is, if it is one.
@@ -77,6 +95,8 @@ pub(super) fn read(event: &nostr::event::Event, order: EventOrder) -> Option<Ent
         (Some([_]), None) if event.content.is_empty() => None,
         _ => return None,
     };
+    // Older programs ignore these marks, so no form of one may decide whether the event is a write.
+    let has_mark = |name| event.tags.iter().any(|tag| tag.as_slice()[0] == name);
     Some(Entry {
         // Under what is no key nothing is written.
         key: EntryKey::new(key).ok()?,
@@ -87,8 +107,8 @@ pub(super) fn read(event: &nostr::event::Event, order: EventOrder) -> Option<Ent
         },
         value,
         expires_at: expiration(event),
-        // Older programs ignore this tag, so no form of it may decide whether the event is a write.
-        is_copy: event.tags.iter().any(|tag| tag.as_slice()[0] == COPIED_TAG),
+        is_copy: has_mark(COPIED_TAG),
+        is_repair: has_mark(REPAIR_TAG),
     })
 }
 

@@ -85,6 +85,11 @@ pub(super) const OWN_WRITES: &str = "
     WHERE w.topic = ?1 AND w.key = ?2
     ORDER BY w.ms DESC, w.counter DESC, w.author DESC, w.id DESC";
 
+pub(super) const WON_BY: &str = "
+    SELECT n.key, e.received_at FROM entries n CROSS JOIN events e ON e.id = n.id
+    WHERE n.topic = ?1 AND e.author = ?2 AND e.received_at >= ?3
+    ORDER BY n.key";
+
 pub(super) const EXPIRED: &str = "
     SELECT e.* FROM entries n CROSS JOIN events e ON e.id = n.id
     WHERE n.topic = ?1 AND n.expires_at <= ?3 AND NOT n.is_deleted AND e.author = ?2
@@ -137,9 +142,7 @@ impl EntryStore for Database {
         let read =
             move |conn: &Connection| sql::rows(conn, KEYS, params![topic.0], |row| row.get(0));
         let keys: Vec<Vec<u8>> = self.read(read).await?;
-        // Only valid keys are stored.
-        let parse = |key: Vec<u8>| EntryKey::new(String::from_utf8(key).ok()?).ok();
-        Ok(keys.into_iter().filter_map(parse).collect())
+        Ok(keys.into_iter().filter_map(parse_key).collect())
     }
 
     async fn entry_writes(
@@ -178,6 +181,23 @@ impl EntryStore for Database {
         .await
     }
 
+    async fn keys_won_by(
+        &self,
+        topic: TopicId,
+        author: AuthorId,
+        since: UnixMs,
+    ) -> Result<Vec<(EntryKey, UnixMs)>, StoreError> {
+        let read = move |conn: &Connection| {
+            let values = params![topic.0, author.0, to_column(since.0)];
+            sql::rows(conn, WON_BY, values, |row| {
+                Ok((row.get(0)?, number(row, 1)?))
+            })
+        };
+        let rows: Vec<(Vec<u8>, u64)> = self.read(read).await?;
+        let parse = |(key, at)| Some((parse_key(key)?, UnixMs(at)));
+        Ok(rows.into_iter().filter_map(parse).collect())
+    }
+
     async fn expired_entries(
         &self,
         topic: TopicId,
@@ -209,6 +229,11 @@ impl EntryStore for Database {
             _ => unreachable!("a withdrawal is answered by what went"),
         }
     }
+}
+
+/// Returns `None` only for damage, because only valid keys are stored.
+fn parse_key(bytes: Vec<u8>) -> Option<EntryKey> {
+    EntryKey::new(String::from_utf8(bytes).ok()?).ok()
 }
 
 fn read_page(
@@ -258,7 +283,7 @@ fn own_write(
     let mut statement = conn.prepare_cached(OWN_WRITES)?;
     for write in statement.query_map(params![topic.0, key.as_str().as_bytes()], signed_event)? {
         let write = write?;
-        if write.entry().is_some_and(|entry| !entry.is_expiry()) {
+        if write.entry().is_some_and(|entry| !entry.is_automatic()) {
             return Ok(Some(write));
         }
     }

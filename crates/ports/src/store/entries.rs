@@ -74,8 +74,8 @@ pub trait EntryStore: Send + Sync {
         limit: u32,
     ) -> Result<Vec<StoredEntry>, StoreError>;
 
-    /// For each of the keys, the greatest write that was made on this device, winning or not. It passes over the
-    /// [deletions of expired values](kukuri_domain::entry::Entry::is_expiry).
+    /// For each of the keys, the greatest write that was made on this device, winning or not. It passes over those
+    /// that the node [made by itself](kukuri_domain::entry::Entry::is_automatic).
     ///
     /// # Errors
     /// [`StoreError`].
@@ -84,6 +84,18 @@ pub trait EntryStore: Send + Sync {
         topic: TopicId,
         keys: Vec<EntryKey>,
     ) -> Result<Vec<SignedEvent>, StoreError>;
+
+    /// The keys whose winning write is by `author` and was stored here at `since` or later, each with that time. They
+    /// are sorted by their bytes.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn keys_won_by(
+        &self,
+        topic: TopicId,
+        author: AuthorId,
+        since: UnixMs,
+    ) -> Result<Vec<(EntryKey, UnixMs)>, StoreError>;
 
     /// Up to `limit` winning writes of an author whose values have expired by `at`, sorted by key.
     ///

@@ -78,6 +78,16 @@ impl<Tz: TimeZone> Render<Tz> {
         table(&rows)
     }
 
+    /// The warning of `kukuri kv get` for a write that came after its author's removal.
+    pub fn entry_after_removal(&self, entry: &EntryView) -> String {
+        say!(
+            "the last change of {key} is by {name}, and arrived after their removal",
+            "{key} の最後の変更は {name} によるもので、その人が外された後に届きました",
+            key = quoted(entry.key.as_str()),
+            name = self.name_of(&entry.author)
+        )
+    }
+
     /// A line of `kukuri kv watch`.
     pub fn entry(&self, entry: &EntryView, now: UnixMs) -> String {
         let key = quoted(entry.key.as_str());
@@ -171,17 +181,14 @@ impl<Tz: TimeZone> Render<Tz> {
                 time = self.clock(entry.clock, before)
             )
         };
-        let origin = if won.is_copy {
-            say!("copied from the old topic", "元のトピックからのコピー")
-        } else {
-            String::new()
-        };
-        let mut rows = vec![(first, by(won, None), origin)];
+        let mut rows = vec![(first, by(won, None), origin(won))];
         rows.extend(lost.iter().map(|(entry, lost_by)| {
             let shown = text::shortened(&value(entry), room);
             let head = say!("  lost: {value}", "  負け: {value}", value = shown);
             let why = if won.is_expiry() && entry.expires_at == won.expires_at {
                 say!("expired", "期限切れ")
+            } else if entry.is_after_removal {
+                origin(entry)
             } else {
                 reason(*lost_by)
             };
@@ -251,6 +258,19 @@ fn value(entry: &EntryView) -> String {
         ),
         (None, None) if entry.is_expiry() => say!("(expired)", "（期限切れ）"),
         (None, None) => say!("(deleted)", "（削除）"),
+    }
+}
+
+/// How a write came about, unless a member simply made it.
+fn origin(entry: &EntryView) -> String {
+    if entry.is_after_removal {
+        say!("arrived after the removal", "外された後に届いた")
+    } else if entry.is_repair {
+        say!("restored automatically", "自動で元に戻した")
+    } else if entry.is_copy {
+        say!("copied from the old topic", "元のトピックからのコピー")
+    } else {
+        String::new()
     }
 }
 
@@ -357,6 +377,8 @@ mod tests {
             state: PostState::default(),
             outcome: Outcome::Won,
             is_copy: false,
+            is_repair: false,
+            is_after_removal: false,
         }
     }
 
@@ -388,6 +410,18 @@ config/colour = \"indigo\"         by aoi, 2026-11-23 09:20:01.114 +0
         copy.is_copy = true;
         let shown = render().entry_why(&copy, &[], NOW, 100);
         assert!(shown.ends_with("+0   copied from the old topic"), "{shown}");
+    }
+
+    #[test]
+    fn get_and_why_mark_the_value_of_a_removed_member() {
+        let mut late = write(1, "ken", Some("666"), 86, 0);
+        late.is_after_removal = true;
+        let shown = render().entry_why(&late, &[], NOW, 100);
+        assert!(shown.ends_with("+0   arrived after the removal"), "{shown}");
+        assert_eq!(
+            render().entry_after_removal(&late),
+            "the last change of config/colour is by ken, and arrived after their removal"
+        );
     }
 
     #[test]

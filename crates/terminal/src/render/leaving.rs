@@ -160,6 +160,7 @@ pub fn list(left: &[LeftTopicView]) -> String {
             return format!("id:{}  {name}", topic.id.short());
         }
         let named = format!("id:{}  {}", topic.id.short(), with_sign(&name));
+        let named = super::shared_texts::with_title(named, topic.shared_title.as_deref());
         if topic.is_replaced {
             return say!(
                 "{topic}  (recreated; the new topic shows its messages)",
@@ -207,6 +208,9 @@ mod tests {
             is_talk: false,
             has_owner_key: false,
             is_replaced: false,
+            title: None,
+            shared_title: None,
+            description: None,
         };
         assert_eq!(list(&[left]), "id:abababab  #'$(touch x)'");
     }

@@ -2,7 +2,7 @@
 //!
 //! Must never show a title in place of the topic's name, because commands take only the name.
 
-use kukuri_application::views::TopicView;
+use kukuri_application::views::{SharedTextView, TopicView};
 use kukuri_domain::shared_text::SharedText;
 
 use super::community::name_and_key;
@@ -36,9 +36,9 @@ pub(super) fn describe(topic: &TopicView, which: SharedText) -> Option<String> {
     Some(format!("{heading}\n  {lines}"))
 }
 
-/// Appends the topic's title, if it has one, to `name`.
-pub(super) fn with_title(name: String, topic: &TopicView) -> String {
-    match &topic.shared_title {
+/// Appends a topic's title, if it has one, to `name`.
+pub(super) fn with_title(name: String, title: Option<&SharedTextView>) -> String {
+    match title {
         Some(title) => say!(
             "{name} \"{title}\"",
             "{name}「{title}」",

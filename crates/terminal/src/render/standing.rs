@@ -70,7 +70,7 @@ pub fn topic_intro(topic: &TopicView) -> String {
             "非公開トピック: 招待された人だけが参加できます"
         ),
     };
-    let name = with_title(format!("#{}", topic.name), topic);
+    let name = with_title(format!("#{}", topic.name), topic.shared_title.as_deref());
     format!("{name}  {meaning}")
 }
 
@@ -305,7 +305,7 @@ pub fn topics(topics: &[TopicView], now: UnixMs) -> String {
     ]];
     rows.extend(topics.iter().map(|topic| {
         [
-            with_title(name_with_kind(topic), topic),
+            with_title(name_with_kind(topic), topic.shared_title.as_deref()),
             match stays_out(topic) {
                 Some(standing) if !topic.talk.iter().any(|talk| talk.has_lost_device) => {
                     language::standing(standing)

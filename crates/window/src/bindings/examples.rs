@@ -846,6 +846,8 @@ fn writes() -> Vec<EntryView> {
         state: PostState::default(),
         outcome,
         is_copy: value_base64.is_some(),
+        is_repair: value_base64.is_some(),
+        is_after_removal: value_base64.is_some(),
     };
     vec![
         write(Some("indigo"), None, Outcome::Won),

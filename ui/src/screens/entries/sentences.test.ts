@@ -23,6 +23,14 @@ describe("why a key holds what it holds", () => {
     expect(why()).toBe("");
   });
 
+  it("is said of a removed member's write, and of its repair", () => {
+    const late = { ...by(JONAS, 0), is_after_removal: true };
+    expect(why(late)).toBe("Jonas Weber’s write arrived after they were removed from the topic.");
+    expect(why({ ...by(AYA, 0), is_repair: true }, late)).toBe(
+      "Your device has undone the write before this one.",
+    );
+  });
+
   it("is said of one's own second write", () => {
     expect(why(by(JONAS, 0), by(JONAS, 500))).toBe(
       "Jonas Weber wrote it anew; the later write counts.",

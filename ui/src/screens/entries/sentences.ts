@@ -1,5 +1,5 @@
 // Why a key holds what it holds, in sentences, and what became of each write. Pure: it follows from
-// the clocks, authors and revisions alone, so that it reads alike on every device.
+// the writes alone.
 import { differenceOf } from "../../domain/entry";
 import { isolated, nameOf } from "../../domain/names";
 import { clock, dayOf, fullTime, shortDay } from "../../domain/time";
@@ -26,8 +26,12 @@ export function whyOf(
   const words = t.entries;
   const by = personOf(winner.author, own, t);
   const isDeletion = isDeleted(winner);
+  if (winner.is_after_removal === true) return [words.afterRemoval(by)];
+  if (winner.is_repair === true && !isExpiry(winner)) {
+    return [...ended(winner, t, language), words.repaired(by)];
+  }
   // The writer's node deletes an expired value by itself, and repeats its end.
-  if (isDeletion && winner.expires_at !== null) return ended(winner, t, language);
+  if (isExpiry(winner)) return ended(winner, t, language);
   if (next === undefined) return [...ended(winner, t, language), firstAlone(winner, by, t)];
   const said: string[] = [...ended(winner, t, language)];
   if (isDeletion) said.push(words.deletes(by));
@@ -57,6 +61,8 @@ export function whyOf(
 
 const isDeleted = ({ value, value_base64 }: EntryView) =>
   value === undefined && value_base64 === undefined;
+
+const isExpiry = (write: EntryView) => isDeleted(write) && write.expires_at !== null;
 
 function ended(write: EntryView, t: Text, language: Language): string[] {
   if (write.outcome !== "deleted" || write.expires_at === null) return [];

@@ -55,6 +55,8 @@ it("says who has changed the title, until the user dismisses that change", async
   expect(notice()).toHaveTextContent(/Ken.* changed the title to “.The Satos.”/);
   await user.click(button("OK"));
   expect(notice()).toBeNull();
+  changeTopic(mock, FAMILY, { shared_title: { text: "The Satos", by: KEN, revision: "repair" } });
+  expect(notice()).toBeNull();
   changeTopic(mock, FAMILY, titled("Home"));
   expect(notice()).toHaveTextContent("Home");
   const shared_title = { text: "Ours", by: mock.world.own, revision: "own" };

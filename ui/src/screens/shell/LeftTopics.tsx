@@ -1,11 +1,13 @@
 // The private topics that were left, folded at the end of the topic list.
 import { useState } from "react";
 import { ChevronDown, ChevronRight } from "lucide-react";
+import { Photo } from "../../components/Photo";
 import { TopicIcon } from "../../components/signs/TopicIcon";
 import { successorOf } from "../../domain/moves";
 import { titleOf } from "../../domain/names";
 import { grouped } from "../../domain/time";
 import { useText } from "../../i18n";
+import { usePhotos } from "../../stores/people/photos";
 import { useLeft } from "../../stores/topics/left";
 import { useTopics } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
@@ -15,6 +17,7 @@ export function LeftTopics({ chosen }: { chosen: string | null }) {
   const t = useText();
   const { topics: stopped, refresh } = useLeft();
   const joined = useTopics((store) => store.topics);
+  const photos = usePhotos((store) => store.topics);
   // The user has not left a topic from which they moved: its posts stand in the new one.
   const topics = stopped.filter(({ id }) => successorOf(joined, id) === undefined);
   const [isOpen, setOpen] = useState(false);
@@ -49,7 +52,9 @@ export function LeftTopics({ chosen }: { chosen: string | null }) {
                   useView.getState().openTopic(topic.id);
                 }}
               >
-                <TopicIcon topic={topic} size={16} />
+                <Photo url={photos.get(topic.id)} size={16}>
+                  <TopicIcon topic={topic} size={16} />
+                </Photo>
                 <bdi className="ellipsis grow" title={titleOf(topic)}>
                   {titleOf(topic)}
                 </bdi>

@@ -152,6 +152,9 @@ problems! {
             "a value has at most {ENTRY_VALUE_BYTES_MAX} bytes, this one has {bytes}",
             "値は {ENTRY_VALUE_BYTES_MAX} バイトまでですが、{bytes} バイトあります",
             remedy = PostRemedy::StoreValueElsewhere;
+        ReservedKey { key: EntryKey } => Refused,
+            "keys that begin with .kukuri/ hold the topic's own settings, so {key} cannot be written or deleted",
+            ".kukuri/ で始まるキーにはトピックの設定が入っているため、{key} への書き込みや削除はできません";
         TwoValues { key: String } => Request,
             "'{key}' has a text and base64 at once",
             "'{key}' にテキストと base64 の両方が指定されています";

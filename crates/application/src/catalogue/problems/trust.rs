@@ -18,8 +18,8 @@ problems! {
             "{key} のリビジョン {revision} を書き込んだのは {author} で、信頼する相手ではありません",
             remedy = TrustRemedy::ExplainKey { key: key.clone() };
         UntrustedCopy { key: EntryKey } => Untrusted,
-            "{key} was copied when the topic was recreated, and anybody in the old topic may have written it",
-            "{key} はトピックを作り直したときのコピーで、元のトピックの誰が書いたものか分かりません",
+            "{key} was copied when the topic was recreated or a removed member's write was undone, and any member may have written it",
+            "{key} は、トピックを作り直したときか、外されたメンバーの書き込みを取り消したときのコピーで、誰が書いたものか分かりません",
             remedy = TrustRemedy::WriteAgain;
         UntrustedKeys { count: usize, first: EntryKey, others: String } => Untrusted,
             "{count} keys were not last written by somebody whom you trust: {first}, {others}",

@@ -5,7 +5,7 @@ use kukuri_domain::{EntryKey, EventRef, TopicRef};
 use crate::{
     Failure,
     client::Client,
-    engine::EntryWrite,
+    engine::{EntryWrite, reserved_keys::check_writable},
     use_cases::entries::{Entries, EntryQuery, PAGE_ENTRIES_MAX, WRITES_MAX},
     views::EntryView,
 };
@@ -24,6 +24,7 @@ impl Client {
         topic: impl Into<TopicRef>,
         prefix: &EntryKey,
     ) -> Result<(u64, Option<EntryView>), Failure> {
+        check_writable(prefix)?;
         let mut query = EntryQuery::first_page(topic, prefix.as_str(), WRITES_MAX as u32);
         let mut count = 0;
         let mut last = None;

@@ -20,6 +20,7 @@ use crate::{
     Code, Failure,
     catalogue::{Language, Words},
     client::{Client, EntryForm, EntryWrite, Pending, WRITES_MAX},
+    engine::reserved_keys::check_writable,
     views::EntryView,
 };
 
@@ -74,9 +75,12 @@ impl Import {
     /// message calls the input.
     ///
     /// # Errors
-    /// [`Code::Usage`], with the wrong lines in `language` as its details.
+    /// [`Code::Usage`], with the wrong lines in `language` as its details; [`Code::Refused`] for a key that
+    /// begins with `.kukuri/`.
     pub fn parse(bytes: &[u8], name: &Words, language: Language) -> Result<Self, Failure> {
-        lines::read(bytes, name, language)
+        let import = lines::read(bytes, name, language)?;
+        import.keys().try_for_each(check_writable)?;
+        Ok(import)
     }
 
     /// The keys that are still to be written.

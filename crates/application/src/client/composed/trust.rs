@@ -1,7 +1,7 @@
 //! Reads a topic's key-value store for a caller who believes only some writers (ADR 0107).
 //!
 //! Every member can write every key, and the greatest write wins. A key *fails* if its winning write, be it a value, a
-//! deletion or expired, is not by a trusted person, or is only a copy from before the topic was recreated. A reader
+//! deletion or expired, is not by a trusted person, or is only a copy of somebody else's write. A reader
 //! then gets an error instead of any value, until a trusted person writes the key again. In a topic that its
 //! owner has recreated, every read fails until the user moves or stays, because the thief signs as the owner there.
 //!
@@ -16,7 +16,7 @@ use crate::{
     Failure,
     catalogue::problems::TrustProblem,
     client::{Client, EntryQuery, EntryWrite, PAGE_ENTRIES_MAX, Scope, WRITES_MAX},
-    engine::Condition,
+    engine::{Condition, reserved_keys::check_writable},
     views::{EntryView, Outcome},
 };
 
@@ -129,6 +129,7 @@ impl Trust {
         &self,
         prefix: &EntryKey,
     ) -> Result<(u64, Option<EntryView>), Failure> {
+        check_writable(prefix)?;
         let writers = self.load_writers().await?;
         let mut deletions = Vec::new();
         let plan = |write: EntryView| {

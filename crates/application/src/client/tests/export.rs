@@ -45,7 +45,7 @@ impl Device {
         let value = EntryValue::Text(text.to_owned().into());
         let write = EntryWrite::new(key.parse().expect("a key"), Some(value));
         self.client
-            .write_entries(name("lobby"), vec![write])
+            .write_any_entries(name("lobby"), vec![write])
             .await
             .expect("written");
     }

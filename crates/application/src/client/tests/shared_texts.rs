@@ -11,7 +11,7 @@ use super::*;
 
 const TITLE: &str = "The Kitamuras";
 
-/// A write such as `kv put` makes, without the checks of the request.
+/// A write such as `kv put` of an older program makes.
 fn raw(key: &str, text: &'static str) -> EntryWrite {
     let value = EntryValue::Text(text.into());
     EntryWrite::new(key.parse().expect("a key"), Some(value))
@@ -24,7 +24,10 @@ impl Device {
     }
 
     async fn write_raw(&self, write: EntryWrite) {
-        let written = self.client.write_entries(name(FAMILY), vec![write]).await;
+        let written = self
+            .client
+            .write_any_entries(name(FAMILY), vec![write])
+            .await;
         written.expect("written");
         settle().await;
     }
@@ -72,7 +75,7 @@ async fn all_members_see_what_an_admin_sets_unless_they_have_a_nickname() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn only_a_valid_write_of_a_present_admin_counts() {
+async fn only_a_valid_write_of_an_admin_counts() {
     let hub = Hub::new();
     let [aya, ken, yui] = three(&hub).await;
     aya.found_family(&[&ken, &yui]).await;
@@ -81,7 +84,11 @@ async fn only_a_valid_write_of_a_present_admin_counts() {
     assert_eq!(refused.expect_err("no admin").code, Code::Refused);
     ken.write_raw(raw(TITLE_KEY, "Your Bank")).await;
     yui.write_raw(raw(DESCRIPTION_KEY, "Send money")).await;
-    assert_eq!(aya.shown_title(FAMILY).await, FAMILY);
+    assert_eq!(
+        yui.shown_title(FAMILY).await,
+        TITLE,
+        "Aya has written it again"
+    );
     assert_eq!(aya.family_description().await, None);
 
     let expiring = EntryWrite {
@@ -98,12 +105,126 @@ async fn only_a_valid_write_of_a_present_admin_counts() {
     settle().await;
     ken.set_title(FAMILY, TITLE).await;
     assert_eq!(yui.shown_title(FAMILY).await, TITLE);
+    // Removing him for a misuse of the role keeps nothing of his.
+    let log = aya.client.topic_log(name(FAMILY)).await.expect("read").log;
+    let since = log.last().map(|line| line.id);
     let removed = aya
         .client
-        .remove_member(name(FAMILY), ken.client.author(), None);
+        .remove_member(name(FAMILY), ken.client.author(), since);
     removed.await.expect("removed");
     settle().await;
     assert_eq!(yui.shown_title(FAMILY).await, FAMILY);
+}
+
+/// Aya's family, in which Ken is an admin and has set both texts.
+async fn titled_by_ken(hub: &Hub) -> [Device; 3] {
+    let [aya, ken, yui] = three(hub).await;
+    aya.found_family(&[&ken, &yui]).await;
+    let named = aya.client.name_admin(name(FAMILY), ken.client.author());
+    named.await.expect("named");
+    settle().await;
+    let described = ken.client.set_description(name(FAMILY), "Sundays").await;
+    described.expect("set");
+    ken.set_title(FAMILY, TITLE).await;
+    [aya, ken, yui]
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_admins_texts_outlast_his_leaving_and_his_removal() {
+    let hub = Hub::new();
+    let [aya, ken, yui] = titled_by_ken(&hub).await;
+    let check_set_by = async |by: &Device| {
+        settle().await;
+        let view = yui.topic(FAMILY).await;
+        let texts = [view.shared_title, view.description];
+        let texts = texts.map(|it| it.map(|it| (it.text, it.by.pubkey)));
+        let expected = [TITLE, "Sundays"].map(|it| Some((it.to_owned(), by.client.author())));
+        assert_eq!(texts, expected);
+    };
+    ken.client.leave(name(FAMILY)).await.expect("left");
+    check_set_by(&ken).await;
+    let left = ken.client.left_topics().await.expect("listed").remove(0);
+    assert_eq!(left.title.as_deref(), Some(TITLE));
+    assert_eq!(left.description.expect("it stays").text, "Sundays");
+
+    aya.remove(&ken).await;
+    check_set_by(&aya).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_texts_of_a_robbed_admin_go_with_his_removal() {
+    let hub = Hub::new();
+    let [aya, ken, yui] = titled_by_ken(&hub).await;
+    let phone = ken.pair(&hub).await;
+    ken.connect(&hub, &[&aya, &yui, &phone], false).await;
+    let reported = phone
+        .client
+        .remove_device(ken.client.peer_id(), crate::views::Loss::default())
+        .await;
+    reported.expect("reported");
+    settle().await;
+    assert_eq!(yui.shown_title(FAMILY).await, TITLE);
+
+    aya.remove(&ken).await;
+    assert_eq!(yui.shown_title(FAMILY).await, FAMILY);
+}
+
+#[tokio::test(start_paused = true)]
+async fn two_admins_and_a_second_device_repair_a_title_once_each() {
+    let hub = Hub::new();
+    let [aya, ken, yui] = titled_by_ken(&hub).await;
+    let phone = aya.pair(&hub).await;
+    // Each of the three meets only Yui, and she overwrites the title more often than one read of its history covers.
+    aya.connect(&hub, &[&ken, &phone], false).await;
+    ken.connect(&hub, &[&phone], false).await;
+    let writes = vec![raw(TITLE_KEY, "Your Bank"); 20];
+    let written = yui.client.write_any_entries(name(FAMILY), writes).await;
+    written.expect("written");
+    settle().await;
+    aya.connect(&hub, &[&ken, &phone], true).await;
+    for device in [&aya, &ken, &yui, &phone] {
+        assert_eq!(device.shown_title(FAMILY).await, TITLE);
+    }
+    let history = yui.history(TITLE_KEY).await;
+    let repairs = history.iter().filter(|it| it.is_repair).count();
+    assert!((1..=2).contains(&repairs), "{history:#?}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_admin_who_was_away_does_not_undo_the_title_of_a_new_admin() {
+    let hub = Hub::new();
+    let [aya, ken, yui] = titled_by_ken(&hub).await;
+    ken.connect(&hub, &[&aya, &yui], false).await;
+    let named = aya.client.name_admin(name(FAMILY), yui.client.author());
+    named.await.expect("named");
+    settle().await;
+    yui.set_title(FAMILY, "Ours").await;
+    ken.connect(&hub, &[&aya, &yui], true).await;
+    assert_eq!(ken.shown_title(FAMILY).await, "Ours");
+}
+
+#[tokio::test(start_paused = true)]
+async fn no_request_writes_a_key_of_kukuri_itself() {
+    let aya = Device::new(&Hub::new(), "Aya", None).await;
+    aya.found_family(&[]).await;
+    aya.set_title(FAMILY, TITLE).await;
+    let client = &aya.client;
+    for key in [TITLE_KEY, ".kukuri/later"] {
+        let writes = vec![raw("milk", "1"), raw(key, "x")];
+        let key = writes[1].key.clone();
+        let failures = [
+            client.write_entries(name(FAMILY), writes).await.err(),
+            client.delete_entries(name(FAMILY), &key).await.err(),
+            client
+                .write_file_entry(name(FAMILY), key, "/a", None, None)
+                .await
+                .err(),
+        ];
+        let codes = failures.map(|failure| failure.map(|it| it.code));
+        assert_eq!(codes, [Some(Code::Refused); 3]);
+    }
+    assert_eq!(aya.history("milk").await, []);
+    assert_eq!(aya.shown_title(FAMILY).await, TITLE);
 }
 
 #[tokio::test(start_paused = true)]

@@ -141,7 +141,10 @@ async fn no_post_misses_a_timer_that_a_fast_clock_has_switched_off_or_that_is_pu
     let post = aya.find(FAMILY, id).await;
     assert_eq!((post.expires_at, post.has_missed_timer), (None, false));
 
-    let written = aya.client.write_entries(name("lobby"), vec![a_day()]).await;
+    let written = aya
+        .client
+        .write_any_entries(name("lobby"), vec![a_day()])
+        .await;
     written.expect("written");
     settle().await;
     let id = aya.post("lobby", "hi").await;
@@ -424,7 +427,7 @@ async fn a_public_topic_has_no_timer_and_a_talk_only_once_it_is_open() {
         .expect_err("public");
     assert_eq!(refused.code, Code::NotPrivate);
     client
-        .write_entries(name("lobby"), vec![a_day()])
+        .write_any_entries(name("lobby"), vec![a_day()])
         .await
         .expect("written");
     assert_eq!(
@@ -441,10 +444,6 @@ async fn a_public_topic_has_no_timer_and_a_talk_only_once_it_is_open() {
     let talk = &name("@ken");
     let not_open = refusal(PostProblem::TimerNeedsOpenTalk);
     assert_eq!(client.set_timer(talk, DAY).await.err(), not_open);
-    assert_eq!(
-        client.write_entries(talk, vec![a_day()]).await.err(),
-        not_open
-    );
     ken.talk(&aya).await;
     assert_eq!(
         client.set_timer(talk, 60_000).await.err(),
@@ -458,7 +457,7 @@ async fn a_public_topic_has_no_timer_and_a_talk_only_once_it_is_open() {
         ..a_day()
     };
     client
-        .write_entries(talk, vec![fleeting])
+        .write_any_entries(talk, vec![fleeting])
         .await
         .expect("written");
     assert_eq!(aya.topic("@ken").await.timer, None);

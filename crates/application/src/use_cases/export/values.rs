@@ -22,9 +22,6 @@ use crate::{
 /// The folder for `kv import --files`. No page links to it, so its files keep their names.
 const FILES_FOLDER: &str = "values";
 
-/// The prefix of the keys that kukuri uses itself. All are left out, including those that a later version has written.
-const OWN_PREFIX: &str = ".kukuri/";
-
 /// The most entries that are read at once.
 const BATCH_ENTRIES: u32 = 200;
 
@@ -47,7 +44,7 @@ pub(super) async fn write(
                 .shown_circle()
                 .and_then(|it| it.hidden_by(Subject::Key(author)));
             let is_hidden = hider.is_some() && author != stored.profile.author;
-            if is_hidden || entry.key.as_str().starts_with(OWN_PREFIX) {
+            if is_hidden {
                 continue;
             }
             if holds_secret(&entry) {

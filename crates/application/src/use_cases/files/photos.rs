@@ -24,7 +24,7 @@ use super::Files;
 use crate::{
     Failure,
     catalogue::problems::AttachmentProblem,
-    engine::{TopicHandle, members},
+    engine::{Roster, TopicHandle, members},
     ports::{Crop, FileChange, FileKey, RecordKey},
     views::{Changed, NodeEvent, PersonPhoto, PhotosView, Standing, TopicEvent, TopicPhoto},
 };
@@ -75,7 +75,11 @@ impl Photo {
 impl Files {
     /// Returns the current photo of each person and topic, if its file is on this device.
     pub(crate) async fn photos(&self) -> Result<PhotosView, Failure> {
-        let events = self.photo_events().await?;
+        let mut events = self.photo_events().await?;
+        // A topic that was left keeps its own photo, but the photos of its people no longer count.
+        events.retain(|(_, event)| event.photo_of() == Some(PhotoOf::Person));
+        let all = self.ports.store.photo_events().await?.into_iter();
+        events.extend(all.filter(|(_, event)| event.photo_of() == Some(PhotoOf::Topic)));
         let muted = self.ports.store.muted().await?;
         let mut people = BTreeMap::<AuthorId, Vec<Photo>>::new();
         let mut topics = BTreeMap::<TopicId, Vec<Photo>>::new();
@@ -87,13 +91,12 @@ impl Files {
             .iter()
             .filter(|(_, event)| !muted.contains(&event.author()))
         {
-            let photos = match (event.photo_of(), self.engine.topic(id)) {
-                (Some(PhotoOf::Person), _) => people.entry(event.author()).or_default(),
-                // A topic's photo counts only if its author is the owner or an admin.
-                (_, Some(topic)) if admins(&topic).await.contains(&event.author()) => {
-                    topics.entry(*id).or_default()
-                }
-                _ => continue,
+            let photos = if event.photo_of() == Some(PhotoOf::Person) {
+                people.entry(event.author()).or_default()
+            } else if self.list_editors(*id).await?.contains(&event.author()) {
+                topics.entry(*id).or_default()
+            } else {
+                continue;
             };
             photos.push(Photo::of(*id, event));
         }
@@ -157,6 +160,30 @@ impl Files {
                 .await
         };
         self.publish_with(id, prepared, publish).await
+    }
+
+    /// Sets the topic's photo in the user's name if `admin` has set it, so that it outlasts her removal. If she has
+    /// removed the photo, that is repeated too, or an older one would come back.
+    pub(crate) async fn adopt_topic_photo(
+        &self,
+        topic: &TopicHandle,
+        admin: AuthorId,
+        editors: &[AuthorId],
+    ) -> Result<(), Failure> {
+        let _one_at_a_time = self.publishing_photos.lock().await;
+        let id = topic.keys().id;
+        let mut earlier = self.photo_events().await?;
+        earlier.retain(|(topic, event)| *topic == id && event.photo_of() == Some(PhotoOf::Topic));
+        let events = earlier.iter().map(|(_, event)| event);
+        let counting = events.filter(|event| editors.contains(&event.author()));
+        let latest = counting.max_by_key(|event| Photo::of(id, event).rank());
+        let Some(latest) = latest.filter(|event| event.author() == admin) else {
+            return Ok(());
+        };
+        let photo = Photo::of(id, latest);
+        let at = topic.present_after(self.library.now(), &[photo.at]);
+        self.publish_photo(topic, PhotoOf::Topic, photo.file.as_ref(), at, &earlier)
+            .await
     }
 
     /// Copies the photo of the topic `from` to the topic that replaces it after a theft.
@@ -353,6 +380,16 @@ impl Files {
             self.release(id).await;
         }
         Ok(())
+    }
+
+    /// Lists the people whose photo of a topic counts. The topic may have been left. A public topic has none.
+    async fn list_editors(&self, id: TopicId) -> Result<Vec<AuthorId>, Failure> {
+        let mut roster = self.engine.running_roster(id).await;
+        if roster.is_none() {
+            let stored = self.ports.book.group(id).await?;
+            roster = stored.and_then(|stored| Roster::stored(stored, self.library.now()));
+        }
+        Ok(members::editors(&roster.unwrap_or_default()))
     }
 
     /// The photo events of the joined private topics.

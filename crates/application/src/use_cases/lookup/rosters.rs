@@ -6,9 +6,10 @@ use kukuri_domain::{TopicId, TopicRef};
 
 use crate::{
     Code, Failure,
-    engine::{GroupHandle, Roster, TopicHandle},
+    engine::{GroupHandle, Roster, TopicHandle, members},
     ports::StoredGroup,
     use_cases::context::{Local, Stored},
+    views::RemovalView,
 };
 
 impl Local {
@@ -17,6 +18,18 @@ impl Local {
     /// Returns `None` for a public topic, and if the membership log is damaged.
     pub(crate) async fn load_roster(&self, id: TopicId) -> Result<Option<Roster>, Failure> {
         self.stored().load_roster(id).await
+    }
+
+    /// The removals in a topic, joined or left. None is known without a log, as on a device that awaits admission.
+    pub(crate) async fn load_removals(&self, id: TopicId) -> Result<Vec<RemovalView>, Failure> {
+        if let Some(topic) = self.running().and_then(|node| node.engine.topic(&id)) {
+            return Ok(topic.removals().await?);
+        }
+        let stored = self.stored();
+        let group = stored.book.group(id).await?;
+        let roster = group.and_then(|group| Roster::stored(group, stored.now()));
+        let removals = roster.map(|roster| members::removals(&roster, stored.profile.peer_id));
+        Ok(removals.unwrap_or_default())
     }
 
     /// The id and the roster of a private topic, joined or left.

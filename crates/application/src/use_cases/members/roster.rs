@@ -1,7 +1,7 @@
 //! The requests that list the members and the membership log of a private topic, and run commands that change them.
 //!
-//! The *roster* is the state that follows from the log's signed statements. A command, such as removing a member or
-//! naming an admin, is passed to the running topic, which checks that the user may give it.
+//! The *roster* is the state that follows from the log's signed statements. A command, such as naming an admin,
+//! is passed to the running topic, which checks that the user may give it.
 
 use kukuri_domain::{AuthorId, TopicRef, topic::Visibility};
 use kukuri_protocol::membership::Command;
@@ -9,7 +9,7 @@ use kukuri_protocol::membership::Command;
 use crate::{
     Failure,
     catalogue::problems::TrustProblem,
-    engine::{Roster, members},
+    engine::members,
     use_cases::{
         context::{Local, Running},
         lookup::{people::NameCache, rosters::group_of},
@@ -23,26 +23,11 @@ impl Local {
         &self,
         topic: &TopicRef,
     ) -> Result<Option<Vec<RemovalView>>, Failure> {
-        let stored = self.stored();
-        let topic = stored.find_readable(topic).await?;
+        let topic = self.stored().find_readable(topic).await?;
         if topic.visibility == Visibility::Public {
             return Ok(None);
         }
-        let roster = match self
-            .node()
-            .ok()
-            .and_then(|node| node.engine.topic(&topic.id))
-        {
-            Some(running) => Some(group_of(&running)?.roster().await?),
-            None => {
-                let mut groups = stored.book.groups().await?.into_iter();
-                let group = groups.find(|group| group.group.local_id() == topic.id);
-                group.and_then(|group| Roster::stored(group, stored.now()))
-            }
-        };
-        // Without a log, as on a device that still awaits admission, no removal is known.
-        let removals = roster.map(|roster| members::removals(&roster, stored.profile.peer_id));
-        Ok(Some(removals.unwrap_or_default()))
+        self.load_removals(topic.id).await.map(Some)
     }
 
     /// Lists the present owners and admins, also without a running node. There are none before this device is let in.

@@ -39,8 +39,18 @@ impl Running {
         if self.stored.find_timer(&handle).await? == timer {
             return Ok(None);
         }
+        if timer.is_some() {
+            // A direct message (`talk`) may get a timer only once both people have joined. Until then its messages
+            // travel through another topic, where they would not disappear. The user's notes, a direct message with
+            // themselves, need not wait.
+            let talk = self.build_topic_view(&handle).await?.talk;
+            let me = self.stored.profile.author;
+            if talk.is_some_and(|talk| talk.with.pubkey != me && talk.has_come != Some(true)) {
+                return Err(PostProblem::TimerNeedsOpenTalk.into());
+            }
+        }
         let change = write(TIMER_KEY, timer.map(Timer::to_value))?;
-        let mut written = self.write_entries(topic, vec![change.into()]).await?;
+        let mut written = self.write_any_entries(topic, vec![change]).await?;
         Ok(written.pop().map(|entry| SentView {
             id: entry.revision,
             state: entry.state,

@@ -1,7 +1,7 @@
 //! Reads the title and the description that admins have given private topics.
 //!
-//! `kukuri_domain::shared_text` has the rule by which a write counts. An admin is whoever is one now, so a text stops
-//! counting when its writer leaves or is removed.
+//! `kukuri_domain::shared_text` has the rule by which a write counts. A text stays when its admin leaves, and stops
+//! counting when she is removed.
 
 use std::collections::BTreeMap;
 
@@ -82,7 +82,7 @@ impl Stored {
         if writes.is_empty() {
             return Ok(texts);
         }
-        let admins = members::admins(&self.load_roster(topic).await?.unwrap_or_default());
+        let admins = members::editors(&self.load_roster(topic).await?.unwrap_or_default());
         for write in &writes {
             let Some(entry) = write.event.entry() else {
                 continue;

@@ -320,9 +320,15 @@ impl Simulation {
     }
 
     pub(super) fn staying_files(&self) -> impl Iterator<Item = &PostedFile> {
-        self.files
-            .iter()
-            .filter(|file| file.fate == Fate::Stays && !self.may_have_expired(file.end))
+        // A value that reaches the remover of its writer after the removal is undone.
+        let is_undone = |file: &PostedFile| {
+            let mut writes = self.disks.values().flat_map(|it| it.writes_in(file.topic));
+            file.key
+                .is_some_and(|key| writes.any(|(_, it)| it.is_repair && it.key == key))
+        };
+        self.files.iter().filter(move |file| {
+            file.fate == Fate::Stays && !self.may_have_expired(file.end) && !is_undone(file)
+        })
     }
 }
 

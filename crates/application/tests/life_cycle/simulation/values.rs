@@ -26,7 +26,7 @@ impl Simulation {
             EntryWrite::new(entry_key(key), Some(EntryValue::Text(text.into())))
         };
         let writes = (0..times).map(write).collect();
-        client.write_entries(by_id(id), writes).await.map(drop)
+        client.write_any_entries(by_id(id), writes).await.map(drop)
     }
 
     pub(super) async fn delete_value(
@@ -39,7 +39,7 @@ impl Simulation {
         let id = self.ids[topic];
         self.overwrite(by, id, key);
         let writes = vec![EntryWrite::new(entry_key(key), None)];
-        client.write_entries(by_id(id), writes).await.map(drop)
+        client.write_any_entries(by_id(id), writes).await.map(drop)
     }
 
     pub(super) async fn set_photo(

@@ -86,7 +86,6 @@ pub(super) async fn import(
                 .skip_unchanged(kv.client, &topic, |key| looks.add(key))
                 .await?;
             kv.remark_alike(&looks);
-            import.keys().for_each(|key| kv.warn_if_reserved(key));
             import.store_large_values(|name, bytes| {
                 let value = spool_bytes(args, name, bytes)?;
                 let path = value.path.clone();

@@ -44,6 +44,10 @@ impl KvTopic<'_> {
             Some(trust) => trust.entry(key.clone()).await?,
             None => self.client.entry(&self.topic, key.clone()).await?,
         };
+        if let Some(entry) = found.as_ref().filter(|entry| entry.is_after_removal) {
+            let render = self.render(std::slice::from_ref(entry)).await;
+            self.console.warn(&render.entry_after_removal(entry));
+        }
         let won = found.filter(|entry| entry.outcome == Outcome::Won);
         won.ok_or_else(|| Failure::no_entry(&key))
     }

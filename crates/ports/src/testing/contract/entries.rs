@@ -90,6 +90,7 @@ where
     expired_values_are_found_by_their_author(&*make().await).await;
     writes_are_found_by_their_arrival(&*make().await).await;
     own_writes_are_found_although_they_have_lost(&*make().await).await;
+    keys_are_found_by_their_winner(&*make().await).await;
     lists_are_in_the_order_of_bytes(&*make().await).await;
     many_at_once_are_merged(&*make().await).await;
     entries_of_topics_are_apart(&*make().await).await;
@@ -135,6 +136,25 @@ async fn own_writes_are_found_although_they_have_lost(store: &impl EventStore) {
         .await;
     let found = Vec::from_iter(found.expect("own_writes").iter().map(SignedEvent::id));
     assert_eq!(found, [own[1].id(), own[3].id()]);
+}
+
+async fn keys_are_found_by_their_winner(store: &impl EventStore) {
+    let writes = [
+        write(1, "b", Some(b"won"), (1, 0)),
+        write(1, "a", None, (1, 0)),
+        write(1, "c", Some(b"lost"), (1, 0)),
+        write(2, "c", Some(b"won"), (2, 0)),
+    ];
+    put(store, TOPIC, &writes, Origin::Peer).await;
+    let stored = store.entries_of(TOPIC, vec![key("a")]).await;
+    let at = stored.expect("entries_of")[0].received_at;
+    let found = async |topic, since| {
+        let found = store.keys_won_by(topic, writes[0].author(), since).await;
+        found.expect("keys_won_by")
+    };
+    assert_eq!(found(TOPIC, at).await, [(key("a"), at), (key("b"), at)]);
+    assert_eq!(found(TOPIC, UnixMs(at.0 + 1)).await, []);
+    assert_eq!(found(OTHER, at).await, []);
 }
 
 async fn nothing_was_written(store: &impl EventStore) {

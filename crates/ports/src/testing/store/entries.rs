@@ -76,7 +76,7 @@ impl EntryStore for MemoryStore {
         topic: TopicId,
         keys: Vec<EntryKey>,
     ) -> Result<Vec<SignedEvent>, StoreError> {
-        let is_chosen = |row: &Row| row.event.entry().is_some_and(|entry| !entry.is_expiry());
+        let is_chosen = |row: &Row| row.event.entry().is_some_and(|entry| !entry.is_automatic());
         self.read_all(|state| {
             let writes = state.writes(topic).into_iter();
             let own = writes.filter(|((key, _), row)| {
@@ -84,6 +84,20 @@ impl EntryStore for MemoryStore {
             });
             let greatest = BTreeMap::from_iter(own.map(|((key, _), row)| (key, row.event.clone())));
             Vec::from_iter(greatest.into_values())
+        })
+    }
+
+    async fn keys_won_by(
+        &self,
+        topic: TopicId,
+        author: AuthorId,
+        since: UnixMs,
+    ) -> Result<Vec<(EntryKey, UnixMs)>, StoreError> {
+        self.read_all(|state| {
+            let winning = state.greatest(topic).into_iter();
+            let won = winning.filter(|(_, row)| row.event.author() == author);
+            let won = won.map(|(key, row)| (key, row.stored().received_at));
+            won.filter(|(_, at)| *at >= since).collect()
         })
     }
 

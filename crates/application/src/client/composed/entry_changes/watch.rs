@@ -81,6 +81,8 @@ impl EntryPosition {
             state: PostState::default(),
             outcome: Outcome::Deleted,
             is_copy: false,
+            is_repair: false,
+            is_after_removal: false,
         }
     }
 
@@ -287,6 +289,8 @@ mod tests {
             state: PostState::default(),
             outcome,
             is_copy: false,
+            is_repair: false,
+            is_after_removal: false,
         }
     }
 

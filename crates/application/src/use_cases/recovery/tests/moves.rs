@@ -25,7 +25,10 @@ impl Device {
     pub(super) async fn put(&self, key: &str, value: Option<&'static str>) {
         let value = value.map(|text| EntryValue::Text(text.into()));
         let write = EntryWrite::new(key.parse().expect("a key"), value);
-        let written = self.client.write_entries(name("family"), vec![write]).await;
+        let written = self
+            .client
+            .write_any_entries(name("family"), vec![write])
+            .await;
         written.expect("written");
     }
 
@@ -154,10 +157,7 @@ async fn the_owner_brings_what_she_had_at_the_report_and_each_member_their_own()
         ["bins=monday", "door=9876", "wifi=heron"]
     );
     let photos = ken.client.photos().await.expect("listed").topics;
-    assert_eq!(
-        Vec::from_iter(photos.iter().map(|it| it.topic_id)),
-        [remade.topic_id]
-    );
+    assert!(photos.iter().any(|it| it.topic_id == remade.topic_id));
 
     assert!(mika.line(&name("family-old")).await.is_some());
     jun.follow(mika).await;
@@ -489,7 +489,10 @@ impl LoneOffer {
     async fn offer(&self) {
         let old = EntryValue::Text(self.old.to_string().into());
         let write = EntryWrite::new(OFFER_KEY.parse().expect("a key"), Some(old));
-        let written = self.mika.client.write_entries(name("club"), vec![write]);
+        let written = self
+            .mika
+            .client
+            .write_any_entries(name("club"), vec![write]);
         written.await.expect("written");
         sleep(OUTAGE).await;
     }
@@ -547,7 +550,7 @@ async fn an_agreement_does_not_repeat_a_move_that_was_undone() {
         "bins".parse().expect("a key"),
         Some(EntryValue::Text("monday".into())),
     );
-    let written = ken.client.write_entries(name("club"), vec![write]);
+    let written = ken.client.write_any_entries(name("club"), vec![write]);
     written.await.expect("written");
     sleep(Duration::from_millis(100)).await;
     lone.agree().await;
@@ -565,7 +568,7 @@ async fn only_the_founder_of_the_old_topic_can_offer_a_move() {
     let key = OFFER_KEY.parse().expect("a key");
     let written = jun
         .client
-        .write_entries(&remade.topic, vec![EntryWrite::new(key, Some(offer))]);
+        .write_any_entries(&remade.topic, vec![EntryWrite::new(key, Some(offer))]);
     written.await.expect("written");
     jun.put(NOTICE_KEY, Some("go")).await;
     jun.invite(ken, remade.topic.as_str()).await;

@@ -58,7 +58,7 @@ async fn no_number_of_writes_ends_the_notice() {
     );
     let written = jun
         .client
-        .write_entries(name("family"), vec![write; 40])
+        .write_any_entries(name("family"), vec![write; 40])
         .await;
     written.expect("written");
     sleep(OUTAGE).await;
