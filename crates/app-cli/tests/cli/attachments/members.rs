@@ -147,7 +147,8 @@ fn slow_at_a_common_ceiling_the_author_keeps_each_file_and_learns_who_has_droppe
     for n in 0..4 {
         give(&mika, "video.bin", noise(900_000 + n));
         json(&mika, "post family --attach video.bin");
-        json(&mika, "sync family");
+        // The last sync fails if it already knows that Ken has dropped the first file.
+        says(&mika, "sync family");
         assert_eq!(shown(&ken, "family last")["size"], 900_000 + n);
         assert_eq!(shown(&ken, "family last")["state"], "here");
     }
@@ -156,7 +157,7 @@ fn slow_at_a_common_ceiling_the_author_keeps_each_file_and_learns_who_has_droppe
     });
     assert_eq!(json(&mika, "status")["files"]["files"], 4);
     let synced = says(&mika, "sync family");
-    synced.check(0, &[]);
+    synced.check(5, &["only on this device"]);
     assert!(synced.out.contains("no other device has: 1"), "{synced:#?}");
     for command in ["status", "doctor"] {
         let said = says(&ken, command).out;
