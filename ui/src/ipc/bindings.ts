@@ -887,8 +887,12 @@ export type EntryView = {
   state: PostState;
   /** Whether it is the current value, was replaced, or leaves the key empty. */
   outcome: Outcome;
-  /** Whether its author only copied it when the topic was recreated, and does not vouch for it. Absent if not. */
+  /** Whether its author only repeats somebody else's write, and does not vouch for it. Absent if not. */
   is_copy?: boolean;
+  /** Whether its author's node wrote it by itself, to undo the write before it. Absent if not. */
+  is_repair?: boolean;
+  /** Whether it arrived after its author was removed from the topic. Absent if not. */
+  is_after_removal?: boolean;
 };
 
 /**
@@ -1029,7 +1033,7 @@ export type FileUsage = {
   public_bytes: number;
   /** Of those, the previews. */
   preview_bytes: number;
-  /** The most that they may take; `None` for no ceiling. */
+  /** The quota that the user has set for them; `None` without one. */
   ceiling_bytes: number | null;
   /** The number of the user's files that no other device is known to have. */
   only_here: number;
@@ -1045,6 +1049,8 @@ export type FileUsage = {
    * they come near that half and `is_nearly_full` is set too.
    */
   has_last_copies_at_risk: boolean;
+  /** Whether automatic downloads wait, because the files would exceed the room that is left free on the disk. */
+  is_paused: boolean;
 };
 
 /** A file of a post or of an entry. */
@@ -1263,6 +1269,11 @@ export type Finding =
     most: string;
     /** The size of the files whose author has no device left in the topic. */
     last: string;
+  }
+  | {
+    "kind": "downloads_paused";
+    /** The space that all files take. */
+    size: string;
   }
   | {
     "kind": "files_disk_low";
@@ -1942,6 +1953,12 @@ export type LeftTopicView = {
    * not.
    */
   is_replaced?: boolean;
+  /** What to call it, as in the view of a joined topic. Absent unless an admin has set a title. */
+  title?: string;
+  /** The title that an admin has set. */
+  shared_title?: SharedTextView;
+  /** The description that an admin has set. */
+  description?: SharedTextView;
 };
 
 /** The storage limits that a public topic has reached. The user's own events are stored all the same. */
@@ -2439,8 +2456,12 @@ export type NodeEvent = {
     state: PostState;
     /** Whether it is the current value, was replaced, or leaves the key empty. */
     outcome: Outcome;
-    /** Whether its author only copied it when the topic was recreated, and does not vouch for it. Absent if not. */
+    /** Whether its author only repeats somebody else's write, and does not vouch for it. Absent if not. */
     is_copy?: boolean;
+    /** Whether its author's node wrote it by itself, to undo the write before it. Absent if not. */
+    is_repair?: boolean;
+    /** Whether it arrived after its author was removed from the topic. Absent if not. */
+    is_after_removal?: boolean;
   }
   | {
     "type": "post_state";
@@ -2615,6 +2636,11 @@ export type OperationResult =
     backup: BackupView;
   }
   | {
+    "kind": "backup_check";
+    /** What it holds. */
+    backup: OpenedBackupView;
+  }
+  | {
     "kind": "pairing";
     /** Its endpoint. */
     peer_id: PeerId;
@@ -2681,6 +2707,11 @@ export type OwnDeviceView = {
   kind: DeviceKind | null;
   /** Whether it is a limited device that has always said that it holds no owner key. */
   has_no_owner_keys: boolean;
+  /**
+   * The topics whose owner keys may be lost with it: it may have them, and no other device is known to. Absent if
+   * there are none, and for this device.
+   */
+  only_owner_keys?: Array<TopicName>;
 };
 
 /** The devices of this person, this one first. */
@@ -3576,6 +3607,8 @@ export type SettingsChange = {
   files_fetch?: FetchSetting;
   files_carry?: boolean;
   files_bytes_max?: number;
+  /** `true` removes the quota that the user has set. */
+  files_quota_is_default?: boolean;
   /** Empty for none. */
   app_url?: string;
 };
@@ -3601,8 +3634,10 @@ export type SettingsView = {
   files_fetch: FetchSetting;
   /** Whether small files are fetched because their author asks for it. */
   files_carry: boolean;
-  /** The bytes that files may take; 0 for no ceiling. */
+  /** The bytes that files may take; 0 for no ceiling, and while none is set. */
   files_bytes_max: number;
+  /** Whether the user has set no quota for files, so that those of private topics stay. */
+  files_quota_is_default: boolean;
   /** The origin of the app's host; empty without one. */
   app_url: string;
   /** Keys that the environment or the command line sets, above the file. */
@@ -4126,6 +4161,16 @@ export type UnconfirmedMessage = {
   expires_at?: string;
 };
 
+/** The writes in one private topic that would be lost with this device. */
+export type UndeliveredView = {
+  /** The topic. */
+  topic: TopicName;
+  /** Its id. */
+  topic_id: TopicId;
+  /** How many messages, values and other changes from this device no other device is known to have. */
+  count: number;
+};
+
 /** A relay that failed the test which a node runs before it uses one. */
 export type UnfitRelay = {
   /** Its URL. */
@@ -4230,7 +4275,7 @@ export type Commands = {
    */
   keep_keys_in_file: { args: { passphrase: string | null }; result: AppState };
   /** Moves the owner key of a topic into a new file. */
-  move_owner_key: { args: { topic: TopicRef; file: string }; result: null };
+  move_owner_key: { args: { topic: TopicRef; file: string; passphrase: string }; result: null };
   /** Opens a backup at the first start. Nothing changes yet. */
   open_backup: { args: { file: string; passphrase: string }; result: OpenedBackupView };
   /** Opens the folder of the profile in the file manager. */
@@ -4292,7 +4337,7 @@ export type Commands = {
   /** Opens the file with the keys by its passphrase, and goes on. */
   unlock: { args: { passphrase: string }; result: AppState };
   /** Names or removes an admin with the owner key in a file. */
-  use_owner_key: { args: { topic: TopicRef; file: string; act: OwnerAct; person: AuthorId }; result: null };
+  use_owner_key: { args: { topic: TopicRef; file: string; passphrase: string; act: OwnerAct; person: AuthorId }; result: null };
 };
 
 /** What the window may listen to: it gives a channel, and is told over it. */
@@ -4314,16 +4359,18 @@ export type Requests = {
   "backup.auto_off": { args: Record<string, never>; result: null };
   /**
    * Switches automatic backups on, into a subfolder of `folder`. The node makes the first one a few seconds
-   * later. The passphrase has at least 12 characters.
+   * later. A new passphrase has at least 12 characters.
    */
   "backup.auto_on": { args: { folder: string; passphrase: string }; result: AutoBackupView };
+  /** Starts to read a backup, or the newest in a folder, to see that it could be restored. It changes nothing. */
+  "backup.check": { args: { file: string; passphrase: string }; result: OperationView };
   /** Ends the warnings of a missing backup, until the user makes one. */
   "backup.decline": { args: Record<string, never>; result: null };
   /** What a backup that was made at this time lacks. */
   "backup.lacks": { args: { since: UnixMs }; result: BackupLacks };
   /**
    * Starts a backup into a new file, which the node writes. The passphrase has at least 12 characters. With
-   * `all_files` it holds everybody's files, not only the user's own and those marked as kept.
+   * `all_files` it also holds other people's files in public topics.
    */
   "backup.start": { args: { file: string; passphrase: string; all_files: boolean }; result: OperationView };
   /**
@@ -4667,7 +4714,7 @@ export type Requests = {
   "topic.confirm": { args: { topic: TopicRef; person: AuthorId; words: string }; result: null };
   /**
    * Founds a private topic. When it returns `Ok`, the topic and its keys are on the disk. This
-   * profile calls it `local_name`; by default `name`, with a number if another private topic has that.
+   * profile calls it `local_name`; by default `name`.
    * `spelling` is the name as it was typed, which all members see as the title.
    */
   "topic.create": { args: { name: TopicName; local_name: TopicName | null; spelling: string | null }; result: TopicView };
@@ -4805,6 +4852,8 @@ export type Requests = {
    * confirmed, newest first.
    */
   "topic.unconfirmed": { args: { topic: TopicRef }; result: Array<UnconfirmedMessage> };
+  /** The private topics with writes from this device that no other device is known to have. */
+  "topic.undelivered": { args: Record<string, never>; result: Array<UndeliveredView> };
   /** Undoes a move on all devices, and returns the old topic. The new one stays joined. */
   "topic.undo_move": { args: { topic: TopicRef }; result: TopicView };
   /**
@@ -4850,6 +4899,7 @@ export const METHODS: readonly string[] = [
   "backup.auto",
   "backup.auto_off",
   "backup.auto_on",
+  "backup.check",
   "backup.decline",
   "backup.lacks",
   "backup.start",
@@ -4993,6 +5043,7 @@ export const METHODS: readonly string[] = [
   "topic.stay",
   "topic.trust_clock",
   "topic.unconfirmed",
+  "topic.undelivered",
   "topic.undo_move",
   "topic.unheard",
   "topic.writers",
