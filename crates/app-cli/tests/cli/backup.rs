@@ -544,7 +544,7 @@ fn slow_an_old_backup_is_checked_and_exported_without_a_trace_and_then_replaced(
     ];
     says(&home, &post).check(0, &[]);
     let file = back_up(&home, &[]);
-    says(&home, &["delete", "family", "last", "--yes", "--wait", "0"]).check(0, &[]);
+    says(&home, &["delete", "family", "last", "--wait", "0"]).check(0, &[]);
 
     // This works beside a profile, and on a computer that has none.
     for home in [&home, &Home::at_full_cost()] {
@@ -578,6 +578,11 @@ fn slow_an_old_backup_is_checked_and_exported_without_a_trace_and_then_replaced(
     back_up(&home, &["--yes"]);
     let checked = says_sealing(&home, &["backup", "--check", path(&file)]);
     assert!(checked.out.contains("0 messages"), "{checked:?}");
+    // Nor does one of which the profile has no record left.
+    says(&home, &post).check(0, &[]);
+    back_up(&home, &["--yes"]);
+    says(&home, &["file", "forget", "family", "last/1", "--yes"]).check(0, &[]);
+    back_up(&home, &["--yes"]);
 }
 
 #[test]
