@@ -131,15 +131,15 @@ impl Target<'_> {
         mut self,
         console: Console,
         sent: Option<SentView>,
-    ) -> (Option<SentView>, Option<Delivery>) {
+    ) -> Result<(Option<SentView>, Option<Delivery>), Failure> {
         let Some(SentView { id, mut state }) = sent else {
-            return (None, None);
+            return Ok((None, None));
         };
         let (_, delivery) = self
             .sending
             .deliver(console, Sent::Post(id), &mut state)
-            .await;
-        (Some(SentView { id, state }), Some(delivery))
+            .await?;
+        Ok((Some(SentView { id, state }), Some(delivery)))
     }
 }
 
@@ -204,7 +204,7 @@ pub async fn react(
         } else {
             Some(target.client.react(&target.topic, id, sign).await?)
         };
-        let (sent, delivery) = target.follow(console, sent).await;
+        let (sent, delivery) = target.follow(console, sent).await?;
         let answer = json!({ "reacted": true, "changed": sent.is_some(), "sent": sent });
         console.answer(&with_deposit(answer, delivery), |_| {
             render::reacted(id, sign, delivery)
@@ -242,7 +242,7 @@ pub async fn undo(
             None => None,
         };
         let id = target.id();
-        let (sent, delivery) = target.follow(console, sent).await;
+        let (sent, delivery) = target.follow(console, sent).await?;
         let answer = json!({ "reacted": false, "changed": sent.is_some(), "sent": sent });
         console.answer(&with_deposit(answer, delivery), |_| {
             render::reaction_undone(id, delivery)
@@ -261,7 +261,7 @@ pub async fn edit(args: &ProfileArgs, about: AboutPost<'_>, text: &str) -> Resul
         } else {
             Some(target.client.edit(&target.topic, id, text).await?)
         };
-        let (sent, delivery) = target.follow(console, sent).await;
+        let (sent, delivery) = target.follow(console, sent).await?;
         let answer = json!({ "edited": true, "changed": sent.is_some(), "sent": sent });
         console.answer(&with_deposit(answer, delivery), |_| {
             render::edited(id, delivery)
@@ -281,7 +281,7 @@ pub async fn delete(args: &ProfileArgs, about: AboutPost<'_>) -> Result<(), Fail
         if sent.is_some() {
             console.remark(&render::deleted_post(&target.post));
         }
-        let (sent, delivery) = target.follow(console, sent).await;
+        let (sent, delivery) = target.follow(console, sent).await?;
         let answer = json!({ "deleted": true, "id": id, "changed": sent.is_some(), "sent": sent });
         console.answer(&with_deposit(answer, delivery), |_| {
             render::deleted(id, delivery)

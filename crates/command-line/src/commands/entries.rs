@@ -182,7 +182,7 @@ async fn written(
             }
             written => written?,
         };
-        if sending.follow_entry(console, &mut entry).await != entry.revision
+        if sending.follow_entry(console, &mut entry).await? != entry.revision
             && let Some(again) = kv.client.entry(&topic, entry.key.clone()).await?
         {
             entry = again;

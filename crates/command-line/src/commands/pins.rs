@@ -41,7 +41,7 @@ pub async fn pin(args: &ProfileArgs, options: &PinArgs) -> Result<(), Failure> {
         let mut delivery = None;
         if let Some(sent) = &mut sent {
             let write = Sent::Post(sent.id);
-            delivery = Some(sending.deliver(console, write, &mut sent.state).await.1);
+            delivery = Some(sending.deliver(console, write, &mut sent.state).await?.1);
         }
         let changed = sent.is_some();
         let answer = json!({ "pinned": is_pinned, "changed": changed, "id": id, "sent": sent });

@@ -6,8 +6,9 @@
 use std::{cell::Cell, future::pending, time::Duration};
 
 use kukuri_application::{
+    catalogue::problems::MemberProblem,
     ports::PostState,
-    views::{EntryView, FileView, MailboxView, NamedTopic, PostView, Reach, TopicView},
+    views::{EntryView, FileView, MailboxView, NamedTopic, PostView, Reach, Standing, TopicView},
 };
 use kukuri_domain::{EventId, FileId, TopicRef};
 pub use kukuri_node::client::Sent;
@@ -188,12 +189,15 @@ impl<'a> Sending<'a> {
 
     /// Waits until somebody holds the event, and beside that until it is in the mailbox. Returns how far it has
     /// come, and its id, which is another one if an entry was written anew meanwhile.
+    ///
+    /// # Errors
+    /// If this device has learnt meanwhile that it was removed from the topic, so that nobody will get the event.
     pub async fn deliver(
         &mut self,
         console: Console,
         sent: Sent,
         state: &mut PostState,
-    ) -> (EventId, Delivery) {
+    ) -> Result<(EventId, Delivery), Failure> {
         self.deliver_with_files(console, sent, state, false).await
     }
 
@@ -204,7 +208,7 @@ impl<'a> Sending<'a> {
         sent: Sent,
         state: &mut PostState,
         has_files: bool,
-    ) -> (EventId, Delivery) {
+    ) -> Result<(EventId, Delivery), Failure> {
         let id = Cell::new(sent.id());
         let client = self.client;
         let topic = self.topic.clone();
@@ -215,13 +219,16 @@ impl<'a> Sending<'a> {
             async |state| Delivery::of(client, &topic, id.get(), state, has_mailbox).await;
         if !has_mailbox || within.is_zero() {
             self.wait_for_holder(console, sent, &id, state).await;
+            if !within.is_zero() && state.held_by == 0 {
+                refuse_removed(client, &topic).await?;
+            }
             if let Some(why) = self.find_blocked_mailbox() {
                 console.remark(&why);
             }
             if let Some(mailbox) = mailbox::in_use(&self.view) {
                 warn_of_mailbox(console, &name, mailbox);
             }
-            return (id.get(), read_delivery(*state).await);
+            return Ok((id.get(), read_delivery(*state).await));
         }
         let needs = Needs {
             has_files,
@@ -238,6 +245,10 @@ impl<'a> Sending<'a> {
                 .wait_for_deposit(&view, || id.get(), needs, within)
                 .await;
             is_in_mailbox = deposit.is_in_mailbox;
+            // The mailbox may have brought this device's removal. Waiting for a member is then pointless.
+            if !is_in_mailbox && refuse_removed(client, &topic).await.is_err() {
+                return true;
+            }
             if is_in_mailbox && has_files {
                 console.remark(&in_the_mailbox());
             }
@@ -252,7 +263,10 @@ impl<'a> Sending<'a> {
         Box::pin(mailbox::wait_for_both(member, deposit)).await;
         let mut delivery = read_delivery(*state).await;
         delivery.people.is_in_mailbox |= is_in_mailbox;
-        (id.get(), delivery)
+        if !delivery.is_handed_over() {
+            refuse_removed(client, &topic).await?;
+        }
+        Ok((id.get(), delivery))
     }
 
     /// Reads the mailbox anew after a write that it may leave out, so that the warning comes from the command that
@@ -326,7 +340,14 @@ impl<'a> Sending<'a> {
 
     /// Waits until somebody holds a write and its file. Returns the id of the write, as
     /// [`deliver`](Self::deliver) does.
-    pub async fn follow_entry(&mut self, console: Console, entry: &mut EntryView) -> EventId {
+    ///
+    /// # Errors
+    /// Those of [`deliver`](Self::deliver).
+    pub async fn follow_entry(
+        &mut self,
+        console: Console,
+        entry: &mut EntryView,
+    ) -> Result<EventId, Failure> {
         let began = Instant::now();
         let sent = Sent::Entry(entry.key.clone(), entry.revision);
         let has_file = entry.file.is_some();
@@ -336,12 +357,12 @@ impl<'a> Sending<'a> {
         }
         let (id, _) = self
             .deliver_with_files(console, sent, &mut entry.state, has_file)
-            .await;
+            .await?;
         if let Some(file) = entry.file.as_deref_mut() {
             self.wait_for_copies(console, began, std::slice::from_mut(file))
                 .await;
         }
-        id
+        Ok(id)
     }
 
     /// Waits until somebody holds a post, and says how far it has come.
@@ -353,7 +374,7 @@ impl<'a> Sending<'a> {
         console: Console,
         mut post: PostView,
     ) -> Result<(), Failure> {
-        self.follow_post(console, &mut post).await;
+        self.follow_post(console, &mut post).await?;
         let confirmed = self.check_receipt(post.state, &post.files);
         // This device may have heard of a timer while it waited. After a failure, the next `read` says so.
         if let Ok(read) = self.client.posts(&self.topic, vec![post.event.id()]).await {
@@ -414,7 +435,7 @@ impl<'a> Sending<'a> {
     }
 
     /// Waits until somebody holds a post and its files, and then counts the people who have it.
-    async fn follow_post(&mut self, console: Console, post: &mut PostView) {
+    async fn follow_post(&mut self, console: Console, post: &mut PostView) -> Result<(), Failure> {
         let client = self.client;
         let topic = self.topic.clone();
         let id = post.event.id();
@@ -425,7 +446,7 @@ impl<'a> Sending<'a> {
         }
         let (_, mut delivery) = self
             .deliver_with_files(console, Sent::Post(id), &mut post.state, has_files)
-            .await;
+            .await?;
         self.wait_for_copies(console, began, &mut post.files).await;
         if has_files {
             delivery = Delivery::of(client, topic, id, post.state, delivery.has_mailbox).await;
@@ -433,6 +454,7 @@ impl<'a> Sending<'a> {
         if delivery.is_handed_over() {
             post.delivery = Some(delivery.people);
         }
+        Ok(())
     }
 
     /// Waits until somebody holds what was sent some time ago.
@@ -465,14 +487,14 @@ impl<'a> Sending<'a> {
         let id = match sent {
             Sent::Post(id) => {
                 if let Some(mut post) = client.posts(&topic, vec![id]).await?.pop() {
-                    self.follow_post(console, &mut post).await;
+                    self.follow_post(console, &mut post).await?;
                 }
                 id
             }
             Sent::Entry(key, id) => {
                 let found = client.entry(&topic, key).await?;
                 match found.filter(|entry| entry.revision == id) {
-                    Some(mut entry) => self.follow_entry(console, &mut entry).await,
+                    Some(mut entry) => self.follow_entry(console, &mut entry).await?,
                     None => id,
                 }
             }
@@ -516,6 +538,16 @@ pub fn answer_posted(
         let lines = files.chain([delivery]).chain(end).chain(outside);
         lines.collect::<Vec<_>>().join("\n")
     })
+}
+
+/// Fails if this device is known to be out of the topic.
+async fn refuse_removed(client: &Client, topic: &TopicRef) -> Result<(), Failure> {
+    // A topic that cannot be read gives no evidence of a removal.
+    let standing = client.topic(topic).await.ok().and_then(|it| it.standing);
+    if standing == Some(Standing::Out) {
+        return Err(MemberProblem::NoLongerAMember.into());
+    }
+    Ok(())
 }
 
 fn warn_of_mailbox(console: Console, topic: &str, mailbox: &MailboxView) {

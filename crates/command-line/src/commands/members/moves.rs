@@ -156,7 +156,7 @@ async fn forward_messages(
     console.remark(&render::forwarded(posts.len()));
     if let Some(last) = posts.last_mut() {
         let sent = Sent::Post(last.event.id());
-        sending.deliver(console, sent, &mut last.state).await;
+        sending.deliver(console, sent, &mut last.state).await?;
     }
     last_failure.map_or(Ok(()), |failure| {
         Err(failure.hint(

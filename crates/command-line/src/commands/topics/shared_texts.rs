@@ -60,7 +60,7 @@ async fn set(
         let mut delivery = None;
         if let Some(sent) = &mut sent {
             let write = Sent::Entry(EntryKey::new(which.key())?, sent.id);
-            delivery = Some(sending.deliver(console, write, &mut sent.state).await.1);
+            delivery = Some(sending.deliver(console, write, &mut sent.state).await?.1);
         }
         let view = client.topic(topic).await?;
         let mut answer = to_json(&view, which);
