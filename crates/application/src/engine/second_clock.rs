@@ -116,6 +116,14 @@ impl SecondClock {
         relays.insert(host.to_owned(), Now { unix, ..now });
     }
 
+    /// Records the date of a member's parcel if it agrees with our clock. Any other date proves nothing, because the
+    /// parcel may be old.
+    pub(crate) fn record_parcel(&self, written_at: UnixMs, now: Now) {
+        if agree(written_at, now.unix) {
+            self.record(ahead_ms(written_at, now), now);
+        }
+    }
+
     /// The host of each relay that has told its time, and the milliseconds by which its clock is ahead of ours.
     pub(crate) fn list_relay_clocks(&self, now: Now) -> Vec<(String, i64)> {
         let relays = lock(&self.relays);

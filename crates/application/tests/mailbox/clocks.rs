@@ -118,8 +118,15 @@ async fn a_relay_outvotes_a_late_clock_until_the_user_trusts_it() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_misdated_post_arrives_once_after_a_relay_has_confirmed_the_clock() {
+async fn a_misdated_post_arrives_once_after_the_mailbox_has_confirmed_the_clock() {
+    resend_through(World::default()).await;
+    // Without the relay's time, the date of Jun's parcel confirms it.
     let world = World::default();
+    world.relays.hide_time();
+    resend_through(world).await;
+}
+
+async fn resend_through(world: World) {
     let [mut oma, mut jun] = world.family_using(&[ONE]).await;
     oma.clock.set_ahead_ms(540 * MINUTE_MS);
     let original = world

@@ -221,9 +221,12 @@ async fn the_dot_of_an_edited_post_is_that_of_its_edit() {
                 (delivery.confirmed, delivery.is_in_mailbox)
             };
             assert_eq!(marks().await, (Some(1), true));
+            world.relays.set(&url(ONE), Conduct::Down);
             oma.client().edit(home(), id, "three").await.expect("sent");
-            assert_eq!(marks().await, (Some(0), false));
             settle().await;
+            assert_eq!(marks().await, (Some(0), false));
+            world.relays.set(&url(ONE), Conduct::Honest);
+            pass_minutes(5).await;
             assert_eq!(marks().await, (Some(0), true));
         })
         .await;

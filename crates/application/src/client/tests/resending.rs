@@ -35,6 +35,7 @@ async fn what_was_written_under_a_clock_that_was_ahead_is_named_and_sent_again()
     settle().await;
 
     aya.connect(&hub, &[&ken], false).await;
+    ken.post(FAMILY, "anybody there?").await;
     settle().await;
     clock.set_ahead_ms(YEAR_MS);
     let question = aya.post(FAMILY, "diner?").await;
@@ -54,7 +55,6 @@ async fn what_was_written_under_a_clock_that_was_ahead_is_named_and_sent_again()
     client.mark_read(name(FAMILY), typo).await.expect("marked");
     clock.set_ahead_ms(0);
     assert_eq!(aya.family().await.dated_ahead, 6);
-    ken.post(FAMILY, "anybody there?").await;
     aya.connect(&hub, &[&ken], true).await;
     settle().await;
     assert_eq!(client.resend(name(FAMILY)).await.expect("sent"), 0);

@@ -133,6 +133,11 @@ impl Jobs {
                 .take_statements(id, BTreeMap::new(), mail.secrets)
                 .await?;
         }
+        // Not every relay tells its time. A parcel that a member has just written confirms this device's clock too.
+        let now = self.ports.clock.now();
+        for written_at in mail.heard_at.values() {
+            self.engine.second_clock().record_parcel(*written_at, now);
+        }
         let ids = mail.events.iter().map(SignedEvent::id).collect();
         if !topic.take_events(mail.events).await? {
             return Ok(TopicInput::Failed);
