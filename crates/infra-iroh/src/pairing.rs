@@ -37,8 +37,8 @@ use crate::{
 /// How long a guest may take to say what it wants.
 const HELLO_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// How long the provider may take to add the device to all private topics, and the guest to make its profile:
-/// a keyring may ask for a password.
+/// How long the provider may take to ask its user and to add the device to all private topics, and the guest to make
+/// its profile: a keyring may ask for a password.
 const WORK_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// How long either side waits for the other one to hang up.
@@ -53,6 +53,10 @@ impl PairingLink for QuicPairing {
     fn is_on_loopback(&self) -> bool {
         let bind = &self.0.bind;
         !bind.is_empty() && bind.iter().all(|addr| addr.ip().is_loopback())
+    }
+
+    fn guest_id(&self, endpoint_key: &SecretBytes) -> PeerId {
+        peer_id(SecretKey::from_bytes(endpoint_key.expose()).public())
     }
 
     async fn listen(&self) -> Result<Box<dyn PairingListener>, NetworkError> {

@@ -11,6 +11,9 @@ pub trait PairingLink: Send + Sync {
     /// Whether the profile talks within this machine only, so that a ticket may name loopback addresses.
     fn is_on_loopback(&self) -> bool;
 
+    /// The id by which the provider knows a guest that connects with this key.
+    fn guest_id(&self, endpoint_key: &SecretBytes) -> PeerId;
+
     /// Opens the provider's endpoint.
     ///
     /// # Errors

@@ -8,7 +8,7 @@ export function Working({ progress }: { progress: ProgressView | undefined }) {
   const percent = Math.floor((100 * done) / Math.max(total, 1));
   return (
     <span className="help" role="status">
-      {step === "waiting" || step === "adding" || step === "topics"
+      {step === "waiting" || step === "asking" || step === "adding" || step === "topics"
         ? steps.waiting
         : `${steps[step]} ${String(percent)} %`}
     </span>

@@ -55,7 +55,15 @@ export const devicesEn = {
     "On a new device, choose “I already use kukuri on another device”. On one that already has your account, choose “Pair this device again” on this page.",
   scanThere: "Enter the pairing code there.",
   ticket: "Pairing code",
-  becomesYou: "The first device that uses it gets your account. Do not show it to anyone.",
+  allowHere: "Come back here, compare three words, and allow the device.",
+  allowThere: "If your other device shows the same three words, allow this one there.",
+  question: {
+    title: "Does your other device show these words?",
+    means: "If you allow it, it gets your account. If the words differ or this is not you, refuse.",
+    withoutWords:
+      "kukuri 0.5.0 shows no words. With that version, allow it only if you have just entered the code.",
+    allow: "Allow this device",
+  },
   endsWhen: "It expires after one use, after 10 minutes, or when you leave this page.",
   waits: (minutes: number) =>
     `Waiting for the other device, ${minutes === 1 ? "1 more minute" : `${String(minutes)} more minutes`}`,

@@ -370,8 +370,9 @@ export const renameDevice = (peer_id: string, name: string) =>
   call("device.rename", { peer_id, name });
 export const removeDevice = (peer_id: string, loss: Loss) =>
   call("device.remove", { peer_id, loss });
-export const startPairing = (kind: DeviceKind) => call("pairing.start", { kind });
+export const showPairing = (kind: DeviceKind) => call("pairing.show", { kind });
 export const operationResult = (id: number) => call("operation.result", { id });
+export const allowOperation = (id: number) => call("operation.allow", { id });
 export const cancelOperation = (id: number) => call("operation.cancel", { id });
 export const acceptPairing = (ticket: string) => call("accept_pairing", { ticket });
 export const pairAgain = (ticket: string) => call("pair_again", { ticket });

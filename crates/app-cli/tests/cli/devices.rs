@@ -271,3 +271,31 @@ fn slow_a_terminal_proposes_a_full_device_and_asks_about_its_loss() {
     terminal.wait_for("kukuri topic owner family --return");
     assert_eq!(terminal.end(), Some(0));
 }
+
+#[cfg(unix)]
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_code_on_a_screen_gives_the_account_only_after_a_yes() {
+    use crate::terminal::Terminal;
+
+    let laptop = Home::new();
+    says(&laptop, &["topic", "create", "family"]).check(0, &[]);
+    let _laptop = up(&laptop);
+    for (answer, code, expected_topics) in [("\r", 9, vec![]), ("y\r", 0, vec!["family"])] {
+        let mut terminal = Terminal::start(&mut laptop.kukuri(&["device", "add", "--full"]));
+        let screen = terminal.wait_for("waiting for the other device");
+        let guest = Home::new();
+        let file = guest.beside("code");
+        std::fs::write(&file, screen).expect("written");
+        let mut accepting = Running::start(guest.kukuri(&["device", "accept"]).arg(&file));
+        let question = terminal.wait_for("Allow it? [y/N] ");
+        terminal.press(answer);
+        let said = accepting.end();
+        let words = question.lines().find_map(|line| line.strip_prefix("    "));
+        let words = words.expect("the question has words").trim();
+        assert_eq!(words.split(' ').count(), 3, "{question}");
+        said.check(code, &[&format!("Its three words are: {words}")]);
+        assert_eq!(terminal.end(), Some(code));
+        assert_eq!(topics(&guest), expected_topics);
+    }
+}

@@ -25,7 +25,7 @@ use crate::{
     views::{DeviceKind, OperationKind, OperationResult, PairingOffer, Step},
 };
 
-pub use provider::Provider;
+pub use provider::{Provider, TicketRoute};
 
 /// How long a new device is given to get its topics. The rest follows whenever both nodes run.
 const TOPICS_WITHIN: Duration = Duration::from_secs(60);
@@ -35,7 +35,11 @@ const POLL_EVERY: Duration = Duration::from_millis(200);
 
 impl Local {
     /// Makes a pairing ticket, and starts the background operation that waits for a guest to use it.
-    pub(super) async fn start_pairing(&self, kind: DeviceKind) -> Result<PairingOffer, Failure> {
+    pub(super) async fn start_pairing(
+        &self,
+        kind: DeviceKind,
+        route: TicketRoute,
+    ) -> Result<PairingOffer, Failure> {
         let node = self.node()?;
         let services = &node.services;
         let ports = services.profile.as_deref().zip(services.pairing.as_deref());
@@ -44,7 +48,7 @@ impl Local {
         let ticket = provider.ticket().to_owned();
         let expires_at = provider.expires_at();
         let work = |progress| async move {
-            let peer_id = provider.run(&progress).await?;
+            let peer_id = provider.run(route, &progress).await?;
             Ok(OperationResult::Pairing { peer_id })
         };
         let operation = node

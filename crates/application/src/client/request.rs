@@ -1678,8 +1678,16 @@ requests! {
     /// # Errors
     /// [`Code::Refused`] if only another device can add one; [`Code::MissingPassphrase`] if the vault's
     /// passphrase has to be typed; [`Code::Network`], [`Code::NoNode`].
-    "pairing.start" [Window] PairingStart { #[serde(default)] kind: Option<DeviceKind> } -> PairingOffer,
-    pub fn start_pairing = local.start_pairing(kind.unwrap_or(DeviceKind::Limited));
+    "pairing.start" [] PairingStart { #[serde(default)] kind: Option<DeviceKind> } -> PairingOffer,
+    pub fn start_pairing = local.start_pairing(kind.unwrap_or(DeviceKind::Limited), crate::client::pairing::TicketRoute::Unseen);
+
+    /// Like `pairing.start`, for a ticket that is shown on a screen. When a device uses it, the operation reaches the
+    /// step `asking`, and gives nothing until `operation.allow` is called.
+    ///
+    /// # Errors
+    /// Those of `pairing.start`.
+    "pairing.show" [Window] PairingShow { kind: DeviceKind } -> PairingOffer,
+    pub fn show_pairing = local.start_pairing(kind, crate::client::pairing::TicketRoute::OnScreen);
 
     /// Starts an export of a topic, or of all, into a new or empty folder. Whatever the client's scope, it holds what
     /// the app would show the user. Without a node it sends no events, and `operation.list` has its progress.
@@ -1708,6 +1716,13 @@ requests! {
     /// The operation's failure, which is [`Code::Interrupted`] if it was cancelled; [`Code::NotFound`].
     "operation.result" [Window] OperationResult { id: u32 } -> Option<OperationResult>,
     pub fn operation_result = local.get_operation_result(id);
+
+    /// Allows the new device about which a pairing asks now. It does nothing at any other step.
+    ///
+    /// # Errors
+    /// [`Code::NotFound`].
+    "operation.allow" [Window] OperationAllow { id: u32 } -> (),
+    pub fn allow_operation = local.allow_operation(id);
 
     /// Asks an operation to stop and undo its work. It may still succeed if it was about to finish.
     ///

@@ -105,6 +105,11 @@ impl Operations {
         self.find(id)?.result.get().cloned().transpose()
     }
 
+    pub(crate) fn allow(&self, id: u32) -> Result<(), Failure> {
+        self.find(id)?.progress.allow();
+        Ok(())
+    }
+
     pub(crate) fn cancel(&self, id: u32) -> Result<(), Failure> {
         self.find(id)?.progress.cancel();
         Ok(())

@@ -8,7 +8,7 @@
 //! Must never replace a profile that was used. The provider's side needs a node, and is in `client::pairing`.
 
 use kukuri_domain::{
-    DeviceId, Epoch, SignedEvent, TopicName, UnixMs,
+    DeviceId, Epoch, PeerId, SignedEvent, TopicName, UnixMs,
     roster::PairingTicket,
     topic::{GroupId, Visibility},
     wire::{PairingReply, WireEvent},
@@ -121,6 +121,16 @@ pub async fn accept(
     } else {
         guest.pair_again().await
     }
+}
+
+/// The three words that both devices show when `guest` uses the ticket.
+pub(crate) async fn derive_words(
+    ticket: &PairingTicket,
+    guest: PeerId,
+    progress: &Progress,
+) -> Result<String, Failure> {
+    let ticket = ticket.clone();
+    progress.blocking(move |_| Ok(ticket.words(guest))).await
 }
 
 struct Guest<'a> {
@@ -241,12 +251,16 @@ impl Guest<'_> {
         topic.join(book, &reply, now).await
     }
 
-    /// Connects to the provider, and returns its reply with the handle that confirms or aborts the pairing.
+    /// Connects to the provider, and returns its reply with the handle that confirms or aborts the pairing. Meanwhile it
+    /// shows the three words, about which the provider may ask its user.
     async fn connect(
         &self,
         endpoint_key: &SecretBytes,
         device: DeviceId,
     ) -> Result<(PairingReply, Box<dyn PairingProvider>), Failure> {
+        let guest = self.link.guest_id(endpoint_key);
+        let words = derive_words(self.ticket, guest, self.progress).await?;
+        self.progress.show_words(Step::Waiting, words);
         let connecting = async {
             let connected = self.link.connect(endpoint_key, self.ticket, device).await;
             connected.map_err(|error| match error {

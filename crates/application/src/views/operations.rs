@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::{BackupView, ExportView, json};
 
 /// A long operation of a node.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct OperationView {
     /// Its number, which is unique while the node runs.
@@ -35,7 +35,7 @@ pub enum OperationKind {
 }
 
 /// How far an operation is.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ProgressView {
     /// The current step.
@@ -46,6 +46,10 @@ pub struct ProgressView {
     /// How many the step has.
     #[cfg_attr(feature = "typescript", ts(type = "number"))]
     pub total: u64,
+    /// The three words that both devices of a pairing show, while the user can compare them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub words: Option<String>,
 }
 
 impl ProgressView {
@@ -72,6 +76,8 @@ pub enum Step {
     Checking,
     /// Extracting the database and the files from a backup.
     Restoring,
+    /// Waiting for the user to allow a new device, with `operation.allow`, or to cancel.
+    Asking,
     /// Adding a device to the private topics. This step cannot be cancelled.
     Adding,
     /// Waiting until a new device has the topics.
@@ -113,7 +119,7 @@ pub enum OperationResult {
 pub struct PairingOffer {
     /// The operation that waits.
     pub operation: u32,
-    /// The ticket. It is a secret: the first device that uses it gets the user's account.
+    /// The ticket. It is a secret: unless the pairing asks, the first device that uses it gets the user's account.
     pub ticket: String,
     /// When the ticket expires.
     #[serde(with = "json::time")]

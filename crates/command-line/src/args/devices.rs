@@ -23,11 +23,12 @@ pub(super) const DEVICE_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const ADD_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "On the other device, run 'kukuri device accept' and paste the pairing code. The first device that uses it gets your\n\
-         account: show it to nobody. It works once, for 10 minutes or until this command ends. Both devices need\n\
-         a common network or the internet.",
-        "もう一方のデバイスで kukuri device accept を実行し、コードを貼り付けてください。最初に使った人が、あなたとして\n\
-         扱われます。ほかの人には見せないでください。コードはデバイス 1 台のためのもので、10 分後か、このコマンドと共に\n\
+        "On the other device, run 'kukuri device accept' and paste the pairing code. Then compare three words, and allow\n\
+         the device here. A code that goes into a file, a pipe or JSON gives your account to the first device that uses it.\n\
+         It works once, for 10 minutes or until this command ends. Both devices need a common network or the internet.",
+        "もう一方のデバイスで kukuri device accept を実行し、コードを貼り付けてください。その後、3 語を比べて、ここで\n\
+         そのデバイスを許可します。ファイル、パイプ、JSON に出したコードでは、最初に使ったデバイスが確認なしで追加されます。\n\
+         コードはデバイス 1 台のためのもので、10 分後か、このコマンドと共に\n\
          終わります。両方のデバイスに、共通のネットワークかインターネットが必要です。",
     ),
     Text(

@@ -3,7 +3,7 @@
 //! Runs in this process, also beside a node: that one may end at any moment, or be a service that cannot reach the
 //! user's folders.
 
-use std::{cell::Cell, path::Path, time::Duration};
+use std::{cell::RefCell, path::Path, time::Duration};
 
 use kukuri_application::views::{ExportView, OperationResult, ProgressView};
 use kukuri_domain::{TopicRef, language::Words};
@@ -60,8 +60,8 @@ pub async fn run(args: &ProfileArgs, options: &ExportTopicsArgs) -> Result<(), F
         }
         None => Box::pin(Access::read_only(&place)).await?,
     };
-    let shown = Cell::new(ProgressView::default());
-    let line = || progress::line(shown.get()).unwrap_or_default();
+    let shown = RefCell::new(ProgressView::default());
+    let line = || progress::line(&shown.borrow()).unwrap_or_default();
     let work = export(&access, topic, &folder, &guard, &shown);
     let exported = progress::drawn(console, line, work).await;
     let closed = access.close().await;
@@ -73,7 +73,7 @@ async fn export(
     topic: Option<TopicRef>,
     folder: &str,
     guard: &StopGuard,
-    shown: &Cell<ProgressView>,
+    shown: &RefCell<ProgressView>,
 ) -> Result<ExportView, Failure> {
     let started = client.start_export(topic, folder, Some(language::current()));
     let id = unless_interrupted(guard, started).await?.id;
@@ -86,7 +86,7 @@ async fn export(
             return Ok(export);
         }
         if let Some(operation) = client.operations().await?.pop() {
-            shown.set(operation.progress);
+            shown.replace(operation.progress);
         }
     }
 }

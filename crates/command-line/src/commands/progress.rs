@@ -52,7 +52,7 @@ pub(super) async fn watched<T>(
             }
             () = sleep(DRAWN_EVERY) => {
                 let is_due = is_seen && began.elapsed() >= SHOWN_AFTER;
-                if let Some(line) = line(progress.get()).filter(|_| is_due) {
+                if let Some(line) = line(&progress.get()).filter(|_| is_due) {
                     is_shown = true;
                     in_place(&line);
                 }
@@ -110,16 +110,15 @@ pub(super) async fn copying<T>(
     }
 }
 
-pub(super) fn line(progress: ProgressView) -> Option<String> {
-    let ProgressView { step, done, total } = progress;
-    let doing = match step {
-        Step::Waiting | Step::Adding => return None,
+pub(super) fn line(progress: &ProgressView) -> Option<String> {
+    let doing = match progress.step {
+        Step::Waiting | Step::Asking | Step::Adding => return None,
         Step::Topics => {
             return Some(say!(
                 "topics: {here} of {all}",
                 "トピック: {all} 件中 {here} 件",
-                here = done,
-                all = total
+                here = progress.done,
+                all = progress.total
             ));
         }
         Step::Exporting => say!("exporting", "エクスポートしています"),

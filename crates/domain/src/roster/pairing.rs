@@ -6,7 +6,10 @@
 use serde::{Deserialize, Serialize};
 use zeroize::{Zeroize, Zeroizing};
 
-use super::ticket::{self, TicketError, check_address};
+use super::{
+    ticket::{self, TicketError, check_address},
+    words::{hash_slowly, safety_word},
+};
 use crate::{
     event::AuthorId,
     limits::PAIRING_ADDRESSES_MAX,
@@ -19,6 +22,9 @@ const RANDOM_BYTES: usize = 24;
 
 /// Context of that tag for BLAKE3 `derive_key`.
 const PERSON_TAG: &str = "kukuri v1 pairing ticket person";
+
+/// The salt of the three words that both devices show.
+const WORDS_SALT: &[u8; 16] = b"kukuri v1 paired";
 
 /// An invitation to a device of the same person.
 #[derive(Clone, PartialEq, Eq)]
@@ -124,6 +130,15 @@ impl PairingTicket {
         *blake3::keyed_hash(&self.secret, &ends).as_bytes()
     }
 
+    /// The three words that both devices show when this guest uses the ticket. This takes tens of milliseconds on
+    /// purpose, so that somebody who has seen the ticket cannot search for an endpoint with the same words.
+    pub fn words(&self, guest: PeerId) -> String {
+        let mut hash = [0; 6];
+        hash_slowly(&self.proof(guest), WORDS_SALT, &mut hash);
+        let numbers = hash.as_chunks().0.iter().copied().map(u16::from_be_bytes);
+        Vec::from_iter(numbers.map(u64::from).map(safety_word)).join(" ")
+    }
+
     /// Whether `proof` is that of this guest. Takes the same time for every wrong one.
     pub fn is_proved(&self, guest: PeerId, proof: [u8; 32]) -> bool {
         blake3::Hash::from(proof) == blake3::Hash::from(self.proof(guest))
@@ -151,6 +166,12 @@ mod tests {
             },
             until: 1_700_000_000,
         }
+    }
+
+    #[test]
+    fn each_guest_has_three_words_of_its_own() {
+        assert_eq!(ticket().words(PeerId([1; 32])), "invite cabbage page");
+        assert_eq!(ticket().words(PeerId([2; 32])), "dream yacht record");
     }
 
     #[test]

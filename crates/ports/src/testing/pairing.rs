@@ -52,6 +52,10 @@ impl PairingLink for FakeLink {
         true
     }
 
+    fn guest_id(&self, endpoint_key: &SecretBytes) -> PeerId {
+        peer_of(endpoint_key)
+    }
+
     async fn listen(&self) -> Result<Box<dyn PairingListener>, NetworkError> {
         if self.fault == Some(LinkFault::Listen) {
             return Err(NetworkError::PortTaken { port: 1 });

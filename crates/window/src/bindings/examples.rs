@@ -101,6 +101,7 @@ pub(super) fn rendered() -> String {
             step: Step::Copying,
             done: 7,
             total: 100,
+            words: None,
         },
         is_finished: false,
     };

@@ -103,6 +103,13 @@ async fn desktop_a_second_device_is_the_same_person() -> anyhow::Result<()> {
     let field = at_phone.find(TEXT).await?;
     field.clear().await?;
     field.send_keys(&format!("{text}{ENTER}")).await?;
+    let asked = at_laptop.find(".safety-words").await?.text().await?;
+    for word in asked.split_whitespace() {
+        at_phone.wait_for_text(word).await?;
+    }
+    keep(&at_laptop, "allow-device-en.png").await?;
+    keep(&at_phone, "pairing-words-ja.png").await?;
+    at_laptop.click("Allow this device").await?;
     for topic in ["lobby", "family"] {
         at_phone.find(&format!("nav bdi[title='{topic}']")).await?;
     }

@@ -62,7 +62,8 @@ export const PAIRING_TEXT = `kukuridevice1${"m4x7c2wq5n7v3rk2".repeat(12)}`;
 
 type DeviceCommands =
   | "device.list"
-  | "pairing.start"
+  | "pairing.show"
+  | "operation.allow"
   | "operation.result"
   | "operation.cancel"
   | "accept_pairing"
@@ -190,13 +191,18 @@ export function deviceAnswers(world: World): Answers {
       return null;
     },
     erase_profile: () => ["~/.config/kukuri/default/config.toml"],
-    "pairing.start": () => {
+    "pairing.show": () => {
       const { id } = start("pairing");
       const end = (outcome: Outcome) => {
         world.pairing = null;
         finish(id, "pairing", outcome);
       };
       world.pairing = {
+        asks: (words) => {
+          const progress = { ...WAITING, step: "asking", words } as const;
+          const operation = { id, kind: "pairing", progress, is_finished: false } as const;
+          world.emit({ topic: null, type: "operation", operation });
+        },
         comes: (peer_id) => {
           pairedAt = new Date().toISOString();
           end({ kind: "pairing", peer_id });
@@ -211,6 +217,7 @@ export function deviceAnswers(world: World): Answers {
       if (outcome !== null && "code" in outcome) throw new MockFailure(outcome);
       return outcome;
     },
+    "operation.allow": () => null,
     "operation.cancel": () => {
       world.pairing?.fails(mockError("interrupted", "interrupted"));
       return null;

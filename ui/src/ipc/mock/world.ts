@@ -161,7 +161,11 @@ export type World = {
   isClosed: boolean;
   isRemoved: boolean;
   /** The page waits for another device, which may come. */
-  pairing: { comes: (peer: string) => void; fails: (error: AppError) => void } | null;
+  pairing: {
+    asks: (words: string) => void;
+    comes: (peer: string) => void;
+    fails: (error: AppError) => void;
+  } | null;
   /** Those of others that wait for an answer. */
   requests: RequestView[];
   backup: BackupView | null;

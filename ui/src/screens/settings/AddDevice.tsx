@@ -1,10 +1,10 @@
-// "Add a device": the text with which another device becomes this person, until one has used it. It
+// "Add a device": the pairing code, and the question about the device that has used it. The code
 // ends when this is left.
 import { useEffect, useRef, useState } from "react";
 import { Copy, Plus } from "lucide-react";
 import { Button } from "../../components/Button";
 import { copyText } from "../../components/clipboard";
-import { ErrorNotice, Notice } from "../../components/Notice";
+import { ErrorNotice } from "../../components/Notice";
 import { StatusIcon } from "../../components/signs/StatusIcon";
 import { QrCode } from "../../components/signs/QrCode";
 import { useAsking } from "../../components/useAsking";
@@ -12,6 +12,7 @@ import { useOperation } from "../../components/useOperation";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { DeviceKind, PairingOffer } from "../../ipc/bindings";
+import { SafetyWords } from "../private/SafetyWords";
 import { useMinutesUntil } from "./useMinutesUntil";
 
 const KINDS: readonly DeviceKind[] = ["full", "limited"];
@@ -25,11 +26,11 @@ export function AddDevice({ onAdded }: { onAdded: (peer: string) => void }) {
   const [offer, setOffer] = useState<PairingOffer | null>(null);
   const [kind, setKind] = useState<DeviceKind>("full");
   const { isBusy, error, ask } = useAsking();
-  const { run, cancel } = useOperation();
+  const { progress, run, cancel } = useOperation();
   const begin = useRef<HTMLButtonElement>(null);
   useEffect(() => cancel, [cancel]);
   const start = async () => {
-    const made = await ipc.startPairing(kind);
+    const made = await ipc.showPairing(kind);
     setOffer(made);
     return made.operation;
   };
@@ -41,6 +42,9 @@ export function AddDevice({ onAdded }: { onAdded: (peer: string) => void }) {
     setOffer(null);
     requestAnimationFrame(() => begin.current?.focus());
   };
+  if (offer !== null && progress?.words !== undefined) {
+    return <Question operation={offer.operation} words={progress.words} onRefuse={cancel} />;
+  }
   if (offer !== null) return <Offer offer={offer} kind={kind} onCancel={cancel} />;
   return (
     <div className="pairing-begin">
@@ -84,6 +88,38 @@ export function AddDevice({ onAdded }: { onAdded: (peer: string) => void }) {
   );
 }
 
+type QuestionProps = { operation: number; words: string; onRefuse: () => void };
+
+/** A device has used the code, and gets the account only if the user allows it. */
+function Question({ operation, words, onRefuse }: QuestionProps) {
+  const t = useText();
+  const p = t.devices.question;
+  const { isBusy, error, ask } = useAsking();
+  return (
+    <div className="pairing">
+      <div className="pairing-steps" role="alert">
+        <h4 className="setting-label">{p.title}</h4>
+        <SafetyWords words={words} />
+        <p className="help">{p.means}</p>
+        <p className="help">{p.withoutWords}</p>
+        {error === null ? null : <ErrorNotice error={error} />}
+        <div className="pairing-foot">
+          <Button autoFocus onClick={onRefuse}>
+            {t.browsers.refuse}
+          </Button>
+          <Button
+            look="main"
+            aria-busy={isBusy}
+            onClick={() => void ask(() => ipc.allowOperation(operation))}
+          >
+            {p.allow}
+          </Button>
+        </div>
+      </div>
+    </div>
+  );
+}
+
 type OfferProps = { offer: PairingOffer; kind: DeviceKind; onCancel: () => void };
 
 function Offer({ offer, kind, onCancel }: OfferProps) {
@@ -115,6 +151,7 @@ function Offer({ offer, kind, onCancel }: OfferProps) {
         <ol>
           <li>{p.chooseThere}</li>
           <li>{p.scanThere}</li>
+          <li>{p.allowHere}</li>
         </ol>
         <div className="pairing-text">
           <input
@@ -135,7 +172,6 @@ function Offer({ offer, kind, onCancel }: OfferProps) {
             {t.copy}
           </Button>
         </div>
-        <Notice kind="warn">{p.becomesYou}</Notice>
         <p className="help">{p.endsWhen}</p>
         <div className="pairing-foot">
           <StatusIcon kind="waiting" size={12} />

@@ -19,6 +19,7 @@ import { useToasts } from "../../stores/app/toasts";
 import { useUnheard } from "../../stores/private/unheard";
 import { useView } from "../../stores/app/view";
 import { OnlyCopies, useOnlyHere } from "../files/OnlyCopies";
+import { PairingWords } from "../start/PairingWords";
 
 export function ThisDevice() {
   const p = useText().devices;
@@ -96,6 +97,7 @@ export function PairAgainDialog({ onClose }: { onClose: () => void }) {
           }}
         />
       </form>
+      {isBusy ? <PairingWords /> : null}
       <p className="dialog-text dialog-remark">{p.keeps}</p>
       {error === null ? null : (
         <ErrorNotice

@@ -248,10 +248,9 @@ describe("another device", () => {
   it("is waited for with a text and a code, and then the same person", async () => {
     const { mock, page, text } = await add();
     expect(text).toHaveValue(PAIRING_TEXT);
-    expect(called(mock, "pairing.start")).toEqual([{ kind: "full" }]);
+    expect(called(mock, "pairing.show")).toEqual([{ kind: "full" }]);
     expect(page.queryByText(/^Make a new backup/)).toBeNull();
     page.getByRole("img", { name: "QR code" });
-    page.getByText(/The first device that uses it gets your account/);
     page.getByText("Waiting for the other device, 10 more minutes");
     expect(page.getByRole("button", { name: "Copy" })).toHaveFocus();
     mock.world.devices.push({ ...OTHER_DEVICE, peer_id: PEER, topics: [], lacks: 2 });
@@ -266,12 +265,26 @@ describe("another device", () => {
     });
   });
 
+  it.each([
+    ["Allow this device", 1, 0],
+    ["Refuse", 0, 1],
+  ])("shows its three words, and passes on “%s”", async (name, allowed, cancelled) => {
+    const { user, mock, page } = await add();
+    act(() => mock.world.pairing?.asks("heron maple river"));
+    expect(await page.findByRole("alert")).toHaveTextContent("heron maple river");
+    expect(page.queryByDisplayValue(PAIRING_TEXT)).toBeNull();
+    expect(page.getByRole("button", { name: "Refuse" })).toHaveFocus();
+    await user.click(page.getByRole("button", { name }));
+    expect(called(mock, "operation.allow")).toHaveLength(allowed);
+    expect(called(mock, "operation.cancel")).toHaveLength(cancelled);
+  });
+
   it("is a limited one if that was chosen", async () => {
     const { user, mock, page } = await openGroup("devices");
     await user.click(await page.findByRole("radio", { name: /^Limited/ }));
     await user.keyboard("{Tab}{Enter}");
     await page.findByRole("heading", { name: "Add a limited device" });
-    expect(called(mock, "pairing.start")).toEqual([{ kind: "limited" }]);
+    expect(called(mock, "pairing.show")).toEqual([{ kind: "limited" }]);
   });
 
   it("cannot come any more once the text was taken back or the page left", async () => {

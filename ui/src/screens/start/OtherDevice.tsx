@@ -7,6 +7,7 @@ import { meaningOf } from "../../i18n/errors";
 import * as ipc from "../../ipc";
 import type { FoundSecret } from "../../ipc/bindings";
 import { useApp } from "../../stores/app/app";
+import { PairingWords } from "./PairingWords";
 import { useSetupProgress } from "./useSetupProgress";
 import { WayForm, type WayHandle } from "./WayForm";
 
@@ -68,6 +69,7 @@ export function OtherDevice({ handle }: { handle: Ref<WayHandle> }) {
           </>
         ) : null}
       </div>
+      {isBusy ? <PairingWords /> : null}
     </WayForm>
   );
 }

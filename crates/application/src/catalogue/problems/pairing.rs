@@ -17,6 +17,17 @@ problems! {
             "no device connected before the pairing code expired",
             "デバイスがつながらないまま、ペアリングコードの期限が切れました",
             remedy = PairingRemedy::MakeAnotherTicket;
+        DeviceNotAllowed => Refused,
+            "you did not allow the device, so it got nothing and the pairing code has ended",
+            "デバイスを許可しなかったため、何も渡していません。ペアリングコードは無効になりました",
+            remedy = PairingRemedy::MakeAnotherTicket;
+        DeviceNotAllowedInTime => Refused,
+            "a device used the pairing code but was not allowed in time, so it got nothing",
+            "ペアリングコードを使ったデバイスが時間内に許可されなかったため、何も渡していません",
+            remedy = PairingRemedy::MakeAnotherTicket;
+        NobodyToAllowDevice => Usage,
+            "the pairing code would be shown on a screen, but there is no terminal on which to allow the new device",
+            "ペアリングコードが画面に出ますが、新しいデバイスを許可するためのターミナルがありません";
         GuestBrokeOff { cause: String } => Network,
             "{cause}",
             "もう一方のデバイスとの接続が切れました: {cause}",

@@ -1,7 +1,9 @@
 //! Pairing adds a new device to the user's account. This is the side of the device that already has the account.
 //!
 //! 1. `start` opens an endpoint and makes a ticket, which the user carries to the new device, the *guest*.
-//! 2. `run` waits for a guest that proves the ticket, and adds it to the private topics.
+//! 2. `run` waits for a guest that proves the ticket, and adds it to the private topics. If the ticket was shown on a
+//!    screen, anybody who saw it could be that guest. So the user must first allow the guest, after comparing three
+//!    words that both devices show.
 //! 3. The guest gets the account's key, and confirms. Only then does a *full* device also get the member keys, with
 //!    which it can invite people and add further devices. A *limited* device never gets them.
 //!
@@ -24,6 +26,7 @@ use crate::{
     use_cases::{
         keys::{load_identity, random_secret},
         operations::Progress,
+        pairing::derive_words,
         profile::ProfileFiles,
     },
     views::{DeviceKind, Loss, Step},
@@ -32,12 +35,24 @@ use crate::{
 /// How long a ticket is valid.
 const VALID_FOR: Duration = Duration::from_secs(10 * 60);
 
+/// How long the user has to allow a guest. The guest waits two minutes for the reply, and adding it takes time too.
+const ANSWER_WITHIN: Duration = Duration::from_secs(100);
+
 /// What `remove_device` is told about a guest whose pairing failed. The guest got no keys that control a private topic,
 /// so it counts as wiped, and no key has to be replaced.
 const FAILED_GUEST: Loss = Loss {
     is_wiped: true,
     had_owner_keys: false,
 };
+
+/// How a ticket gets to the new device.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum TicketRoute {
+    /// It is shown on a screen, so the user must allow the device that uses it.
+    OnScreen,
+    /// It goes into a file, a pipe or JSON, and the first device that uses it gets the account.
+    Unseen,
+}
 
 /// A device that waits for the user's new device.
 pub struct Provider {
@@ -91,7 +106,7 @@ impl Provider {
         })
     }
 
-    /// The ticket. It is a secret: the first device that uses it gets the user's account.
+    /// The ticket. It is a secret: a device that uses it can get the user's account.
     pub fn ticket(&self) -> &str {
         &self.text
     }
@@ -101,25 +116,46 @@ impl Provider {
         UnixMs(self.ticket.until * 1_000)
     }
 
-    /// Waits for a device with the ticket, and adds it. Cancelling `progress` ends only the wait.
+    /// Waits for a device with the ticket, and adds it. At [`Step::Asking`] it waits for [`Progress::allow`].
+    /// Cancelling `progress` ends only these two waits.
     ///
     /// # Errors
     /// [`Failure`]; a new device is then in no private topic, unless only the last step failed, which makes it a full
     /// device. [`Code::Network`](crate::Code::Network) when the ticket expires.
-    pub async fn run(self, progress: &Progress) -> Result<PeerId, Failure> {
+    pub async fn run(self, route: TicketRoute, progress: &Progress) -> Result<PeerId, Failure> {
+        let added = self.serve(route, progress).await;
+        self.listener.close().await;
+        added
+    }
+
+    async fn serve(&self, route: TicketRoute, progress: &Progress) -> Result<PeerId, Failure> {
         let accepting = async {
             let accepted = timeout(VALID_FOR, self.listener.accept(&self.ticket)).await;
             Ok(accepted.map_err(|_elapsed| PairingProblem::NoDeviceCame)??)
         };
-        let added = match progress.unless_cancelled(accepting).await {
-            Ok(guest) => {
-                progress.set(Step::Adding, 0, 0);
-                self.add(guest).await
-            }
-            Err(failure) => Err(failure),
+        let guest = progress.unless_cancelled(accepting).await?;
+        if route == TicketRoute::OnScreen
+            && let Err(failure) = self.ask_user(guest.peer(), progress).await
+        {
+            guest.refuse().await;
+            return Err(failure);
+        }
+        progress.set(Step::Adding, 0, 0);
+        self.add(guest).await
+    }
+
+    /// Shows the guest's three words, and fails unless the user allows it in time.
+    async fn ask_user(&self, guest: PeerId, progress: &Progress) -> Result<(), Failure> {
+        let words = derive_words(&self.ticket, guest, progress).await?;
+        let asking = async {
+            progress.ask(words).await;
+            Ok(())
         };
-        self.listener.close().await;
-        added
+        match timeout(ANSWER_WITHIN, progress.unless_cancelled(asking)).await {
+            Ok(Ok(())) => Ok(()),
+            Ok(Err(_cancelled)) => Err(PairingProblem::DeviceNotAllowed.into()),
+            Err(_elapsed) => Err(PairingProblem::DeviceNotAllowedInTime.into()),
+        }
     }
 
     async fn add(&self, guest: Box<dyn PairingGuest>) -> Result<PeerId, Failure> {

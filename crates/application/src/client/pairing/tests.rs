@@ -335,6 +335,58 @@ async fn a_guest_whose_vault_fails_is_not_added() {
     assert_eq!(home.other_devices().await, 0);
 }
 
+/// What the user does when the old device asks.
+#[derive(Clone, Copy, PartialEq)]
+enum Answer {
+    Yes,
+    No,
+    None,
+}
+
+#[rstest]
+#[tokio::test(start_paused = true)]
+async fn a_ticket_on_a_screen_gives_nothing_until_the_user_allows_the_device(
+    #[values(Answer::Yes, Answer::No, Answer::None)] answer: Answer,
+) {
+    let home = Home::new().await;
+    let client = &home.laptop.client;
+    let offer = client.show_pairing(DeviceKind::Full).await;
+    let offer = offer.expect("a ticket");
+    let id = offer.operation;
+    let early = client.allow_operation(id).await;
+    early.expect("a yes before the question is ignored");
+
+    let desktop = home.new_profile();
+    let clock = desktop.clock.as_ref();
+    let ticket = parse_ticket(&offer.ticket, &home.link, clock.now().unix).expect("valid");
+    let at_desktop = Progress::default();
+    let link = &home.link;
+    let pairing = accept(&desktop, Replace::Never, link, &ticket, clock, &at_desktop);
+    let user = async {
+        let words = at_desktop.wait_for_words().await;
+        let question = async || {
+            let progress = client.operations().await.expect("listed").pop()?.progress;
+            progress.words.filter(|_| progress.step == Step::Asking)
+        };
+        assert_eq!(eventually("the laptop asks", question).await, words);
+        assert_eq!(home.other_devices().await, 0);
+        match answer {
+            Answer::Yes => client.allow_operation(id).await.expect("allowed"),
+            Answer::No => client.cancel_operation(id).await.expect("refused"),
+            Answer::None => {}
+        }
+    };
+    let (paired, ()) = tokio::join!(pairing, user);
+
+    let is_added = answer == Answer::Yes;
+    let refusal = (!is_added).then_some(Code::Refused);
+    assert_eq!(paired.err().map(|failure| failure.code), refusal);
+    assert_eq!(home.result(&offer).await.err(), refusal);
+    assert_eq!(home.other_devices().await, usize::from(is_added));
+    let account = desktop.state().expect("readable").author;
+    assert_eq!(account, is_added.then(|| client.author()));
+}
+
 #[tokio::test(start_paused = true)]
 async fn a_host_needs_its_vault_a_socket_and_an_address() {
     let home = Home::new().await;

@@ -121,7 +121,12 @@ async fn a_conversation_is_the_same_with_and_without_a_node() {
         .expect("exported");
     assert_eq!(again.lines("messages.jsonl"), lines);
     assert!(again.text(PAGE).contains("編集済み"));
-    let progress = offline.operations().await.expect("listed")[0].progress;
+    let progress = offline
+        .operations()
+        .await
+        .expect("listed")
+        .remove(0)
+        .progress;
     assert_eq!((progress.done, progress.total), (2, 2));
 }
 

@@ -28,7 +28,24 @@ impl Progress {
 
     /// How far the operation is.
     pub fn get(&self) -> ProgressView {
-        *self.state.borrow()
+        self.state.borrow().clone()
+    }
+
+    /// Answers yes to the question that the operation asks now. It never counts for a later question.
+    pub fn allow(&self) {
+        self.state.send_if_modified(|state| {
+            let is_asking = state.step == Step::Asking;
+            if is_asking {
+                *state = ProgressView::default();
+            }
+            is_asking
+        });
+    }
+
+    /// Waits until a pairing shows its three words, and returns them.
+    pub async fn wait_for_words(&self) -> String {
+        let shown = self.wait_until(|state| state.words.is_some()).await;
+        shown.words.unwrap_or_default()
     }
 
     /// Reports how far a step is.
@@ -57,7 +74,33 @@ impl Progress {
 
     /// Reports how far a step is, without checking for a cancellation.
     pub(crate) fn set(&self, step: Step, done: u64, total: u64) {
-        self.state.send_replace(ProgressView { step, done, total });
+        self.state.send_replace(ProgressView {
+            step,
+            done,
+            total,
+            words: None,
+        });
+    }
+
+    /// Reports a step of a pairing in which the user compares three words.
+    pub(crate) fn show_words(&self, step: Step, words: String) {
+        self.state.send_replace(ProgressView {
+            step,
+            words: Some(words),
+            ..ProgressView::default()
+        });
+    }
+
+    /// Shows three words, and waits until [`allow`](Self::allow) is called.
+    pub(crate) async fn ask(&self, words: String) {
+        self.show_words(Step::Asking, words);
+        self.wait_until(|state| state.step != Step::Asking).await;
+    }
+
+    async fn wait_until(&self, is_reached: impl FnMut(&ProgressView) -> bool) -> ProgressView {
+        let mut changes = self.watch();
+        let reached = changes.wait_for(is_reached).await;
+        reached.expect("this handle keeps the sender").clone()
     }
 
     pub(crate) fn watch(&self) -> watch::Receiver<ProgressView> {

@@ -1,4 +1,5 @@
-//! The requests with which front ends list long operations, such as a backup, fetch their results, and cancel them.
+//! The requests with which front ends list long operations, such as a backup, fetch their results, and answer
+//! or cancel them.
 
 use crate::{
     Failure,
@@ -16,6 +17,10 @@ impl Local {
         id: u32,
     ) -> Result<Option<OperationResult>, Failure> {
         self.stored().operations.result(id)
+    }
+
+    pub(crate) async fn allow_operation(&self, id: u32) -> Result<(), Failure> {
+        self.stored().operations.allow(id)
     }
 
     pub(crate) async fn cancel_operation(&self, id: u32) -> Result<(), Failure> {

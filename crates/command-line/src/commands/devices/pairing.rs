@@ -3,14 +3,26 @@
 //! Must never show the ticket but where it was asked for, and never end between the two halves of a
 //! pairing.
 
-use std::{path::Path, time::Duration};
+use std::{
+    future::pending,
+    io::{self, IsTerminal as _},
+    path::Path,
+    time::Duration,
+};
 
 use kukuri_application::{
-    backup::Replace, client::pairing::Provider, pairing, ports::Clock as _, views::DeviceKind,
+    backup::Replace,
+    catalogue::problems::PairingProblem,
+    client::pairing::{Provider, TicketRoute},
+    operations::Progress,
+    pairing,
+    ports::Clock as _,
+    views::DeviceKind,
 };
 use kukuri_domain::{PeerId, TopicName, topic::Visibility};
 use kukuri_node::{Client, Failure, platform::SystemClock};
 use kukuri_terminal::{
+    asking::{ask, has_terminal, is_yes},
     console::{Console, aside},
     language::say,
     qr, render,
@@ -48,6 +60,7 @@ pub(super) async fn add(
 ) -> Result<(), Failure> {
     let place = place_of(args)?;
     let out = new_file(out)?;
+    let route = choose_route(Console::of_process(args.json), has_qr, out.as_deref())?;
     with_guard(args, Need::Node, async |access, console, guard| {
         join_topics(access).await?;
         let client = access.client();
@@ -55,10 +68,7 @@ pub(super) async fn add(
         let provider = Provider::start(client.clone(), &place, &link, kind).await?;
         let ticket = provider.ticket();
         let expires_at = provider.expires_at();
-        console.remark(&say!(
-            "On your other device, run '{command}' and paste this pairing code. The first device that uses it gets your account: do not show it to anyone.",
-            "もう一方のデバイスで {command} を実行し、このペアリングコードを貼り付けてください。最初に使ったデバイスで、あなたのアカウントが使えるようになります。ほかの人には見せないでください。", command = "kukuri device accept"
-        ));
+        console.remark(&instructions(route));
         if has_qr {
             aside(&qr::code(ticket)?);
         }
@@ -82,7 +92,13 @@ pub(super) async fn add(
             "waiting for the other device, for 10 minutes (Ctrl-C cancels it)",
             "もう一方のデバイスを 10 分間待っています (Ctrl-C で中止します)"
         ));
-        let peer = watched(console, guard, async |progress| provider.run(progress).await).await?;
+        let peer = watched(console, guard, async |progress| {
+            tokio::select! {
+                added = provider.run(route, progress) => added,
+                Err(failure) = ask_about_guest(progress) => Err(failure),
+            }
+        })
+        .await?;
         let is_complete = wait_for_topics(client, peer, console, guard).await?;
         if access.own_node().is_some() {
             let line = say!(
@@ -110,6 +126,75 @@ pub(super) async fn add(
     .await
 }
 
+/// Works out whether the pairing code will be on a screen. Fails if it will, and nobody could allow the new device.
+fn choose_route(
+    console: Console,
+    has_qr: bool,
+    out: Option<&Path>,
+) -> Result<TicketRoute, Failure> {
+    let shows_text = out.is_none() && console.is_terminal && !console.is_json;
+    let shows_qr = has_qr && io::stderr().is_terminal();
+    if !shows_text && !shows_qr {
+        Ok(TicketRoute::Unseen)
+    } else if has_terminal() {
+        Ok(TicketRoute::OnScreen)
+    } else {
+        Err(Failure::from(PairingProblem::NobodyToAllowDevice).hint(
+            "write the code into a file: kukuri device add --output FILE",
+            "コードをファイルに書き出してください: kukuri device add --output FILE",
+        ))
+    }
+}
+
+fn instructions(route: TicketRoute) -> String {
+    let command = "kukuri device accept";
+    match route {
+        TicketRoute::OnScreen => say!(
+            "On your other device, run '{command}' and paste this pairing code. Then come back here to allow that device.",
+            "もう一方のデバイスで {command} を実行し、このペアリングコードを貼り付けてください。その後、ここでそのデバイスを許可します。",
+            command = command
+        ),
+        TicketRoute::Unseen => say!(
+            "On your other device, run '{command}' and give it this pairing code. The first device that uses it gets your account, so keep it secret.",
+            "もう一方のデバイスで {command} を実行し、このペアリングコードを渡してください。最初に使ったデバイスで、あなたのアカウントが使えるようになります。ほかの人には渡さないでください。",
+            command = command
+        ),
+    }
+}
+
+/// Waits until the pairing asks about the device that has used the code, and passes on the user's answer.
+async fn ask_about_guest(progress: &Progress) -> Result<(), Failure> {
+    let words = progress.wait_for_words().await;
+    aside(&say!(
+        "A device has used the code, and asks for your account.\n\n    {words}\n\n\
+         kukuri 0.5.0 shows no words. With that version, allow it only if you have just entered the code.",
+        "コードを使ったデバイスが、あなたのアカウントを求めています。\n\n    {words}\n\n\
+         kukuri 0.5.0 には 3 語が出ません。その場合は、今コードを入力したところであるときだけ許可してください。",
+        words = render::safety_words(&words)
+    ));
+    let question = say!(
+        "Does your other device show these three words? Allow it? [y/N] ",
+        "もう一方のデバイスにも同じ 3 語が出ていますか？ 許可しますか？ [y/N] "
+    );
+    if is_yes(&ask(question).await?) {
+        progress.allow();
+    } else {
+        progress.cancel();
+    }
+    Ok(())
+}
+
+/// Prints the three words about which the other device may ask. It never ends.
+async fn show_words<T>(console: Console, progress: &Progress) -> T {
+    let words = progress.wait_for_words().await;
+    console.remark(&say!(
+        "if your other device asks, allow this one there. Its three words are: {words}",
+        "もう一方のデバイスで確認が出たら、このデバイスを許可してください。3 語は次のとおりです: {words}",
+        words = render::safety_words(&words)
+    ));
+    pending().await
+}
+
 /// `kukuri device accept`
 pub(super) async fn accept(args: &ProfileArgs, from: Option<&Path>) -> Result<(), Failure> {
     let place = place_of(args)?;
@@ -129,7 +214,10 @@ pub(super) async fn accept(args: &ProfileArgs, from: Option<&Path>) -> Result<()
     ));
     let guard = StopGuard::watch()?;
     watched(console, &guard, async |progress| {
-        pairing::accept(&place, Replace::Never, &link, &ticket, &clock, progress).await
+        tokio::select! {
+            paired = pairing::accept(&place, Replace::Never, &link, &ticket, &clock, progress) => paired,
+            never = show_words(console, progress) => never,
+        }
     })
     .await?;
     drop((lock, guard));

@@ -31,6 +31,7 @@ pub async fn check_pairing_link(link: &dyn PairingLink) {
         let provider = async {
             let guest = listener.accept(&ticket).await.expect("a guest");
             assert_eq!(guest.device(), device);
+            assert_eq!(guest.peer(), link.guest_id(&key));
             guest.reply(reply.clone()).await
         };
         let guests = async {
