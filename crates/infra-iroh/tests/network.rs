@@ -6,6 +6,8 @@ mod files;
 mod group;
 #[path = "network/group_liars.rs"]
 mod group_liars;
+#[path = "network/key_exchange.rs"]
+mod key_exchange;
 #[path = "network/latency.rs"]
 mod latency;
 #[path = "network/links.rs"]

@@ -43,7 +43,7 @@ pub async fn bind(node: String, relays: Vec<String>) -> Result<Endpoint, JsError
         .max_concurrent_uni_streams(0_u32.into())
         .datagram_receive_buffer_size(None);
     // WebAssembly has no instructions for AES, so ChaCha20 comes first.
-    let mut crypto = rustls::crypto::ring::default_provider();
+    let mut crypto = Arc::unwrap_or_clone(iroh::tls::default_provider());
     let suites = &mut crypto.cipher_suites;
     suites.sort_by_key(|suite| suite.suite() != TLS13_CHACHA20_POLY1305_SHA256);
     let endpoint = iroh::Endpoint::builder(presets::Minimal)

@@ -185,16 +185,21 @@ pub async fn raw_peer_with_window(alpns: &[&[u8]], bytes: u32) -> Endpoint {
 }
 
 async fn raw_peer_with(alpns: &[&[u8]], config: QuicTransportConfig) -> Endpoint {
-    Endpoint::builder(presets::Minimal)
+    raw_builder()
         .transport_config(config)
-        .clear_ip_transports()
-        .bind_addr("127.0.0.1:0")
-        .expect("an address")
-        .portmapper_config(PortmapperConfig::Disabled)
         .alpns(alpns.iter().map(|alpn| alpn.to_vec()).collect())
         .bind()
         .await
         .expect("loopback is there")
+}
+
+/// The builder of a raw peer on the loopback interface.
+pub fn raw_builder() -> iroh::endpoint::Builder {
+    Endpoint::builder(presets::Minimal)
+        .clear_ip_transports()
+        .bind_addr("127.0.0.1:0")
+        .expect("an address")
+        .portmapper_config(PortmapperConfig::Disabled)
 }
 
 /// A node that joined a topic, and a raw peer that claims to speak a protocol.
