@@ -1,7 +1,9 @@
 //! What had its dot arrives, or somebody is told: after a leave, a long absence, an overflow, and with a copied profile.
 
-use kukuri_application::client::EntryWrite;
-use kukuri_domain::{EntryKey, EntryValue};
+use std::sync::Arc;
+
+use kukuri_application::{client::EntryWrite, testing::nostr_relays::Conduct};
+use kukuri_domain::{EntryKey, EntryValue, SignedEvent, mailbox::ParcelLabel};
 use tokio::time::sleep;
 
 use crate::support::*;
@@ -78,7 +80,13 @@ async fn a_removed_member_cannot_post_by_leaving() {
         settle().await;
         leave(taro).await;
     };
+    // The relay hides the last parcel, which would tell him of his removal.
+    let is_last = |parcel: &SignedEvent| ParcelLabel::of(parcel).is_some_and(|it| it.number == 15);
+    world
+        .relays
+        .set(&url(ONE), Conduct::Withholds(Arc::new(is_last)));
     world.sit(&mut taro, post_and_leave).await;
+    world.relays.set(&url(ONE), Conduct::Honest);
     assert!(
         jun.finds("let me back in", world.relays.stored(&url(ONE)))
             .await
