@@ -175,3 +175,25 @@ test.describe("on a phone", () => {
     await expect(page).not.toHaveTitle(/^\(/);
   });
 });
+
+test("the mark of a post follows its edit and its deletion", async ({ page, nodes }) => {
+  const [mika, ken] = await nodes.pair();
+  const { id } = (await mika.request("post", { topic, text: "Meet at five" })).event;
+  await mika.signIn(page);
+  const mark = page.locator(`article[data-id="${id}"] .delivery`);
+  await expect(mark).toHaveAttribute("data-state", /somebody|everybody/);
+
+  await ken.stop();
+  await mika.request("edit", { topic, id, text: "Meet at three" });
+  await expect(mark).toHaveAttribute("data-state", "waiting");
+  await ken.start();
+  await mika.meet(ken, topic);
+  await expect(mark).toHaveAttribute("data-state", /somebody|everybody/);
+
+  await ken.stop();
+  await mika.request("delete", { topic, id });
+  await expect(mark).toHaveAttribute("data-state", "waiting");
+  await ken.start();
+  await mika.meet(ken, topic);
+  await expect(mark).toHaveCount(0);
+});
