@@ -22,7 +22,7 @@ HEALTHCHECK --interval=10s --timeout=5s --start-period=60s CMD ["healthy"]
 ENTRYPOINT ["start"]
 
 # The page that a node serves to browsers.
-FROM node:22-bookworm-slim AS page
+FROM node:26-bookworm-slim AS page
 
 WORKDIR /source/ui
 COPY ui/package.json ui/package-lock.json ui/.npmrc ./
@@ -31,7 +31,7 @@ COPY ui .
 COPY crates/domain/src/roster/readings.txt ../crates/domain/src/roster/
 RUN npm run build
 
-FROM rust:1.95-slim-bookworm AS build
+FROM rust:1.100-slim-bookworm AS build
 
 WORKDIR /source
 COPY . .

@@ -13,7 +13,7 @@ permissions:
 
 env:
   # `rust-version` of Cargo.toml.
-  RUSTUP_TOOLCHAIN: "1.95"
+  RUSTUP_TOOLCHAIN: "1.100"
 
 jobs:
   test:
@@ -29,7 +29,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 22
+          node-version: 26
       # Without WebKitGTK, the checks would leave the desktop app out.
       - if: runner.os == 'Linux'
         run: |
@@ -69,13 +69,13 @@ jobs:
     timeout-minutes: 240
     # Packages need a system as new as the one that built them. Their trial needs namespaces.
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: --privileged
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 22
+          node-version: 26
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: cargo xtask release-check ${{ matrix.group }}
       - uses: actions/upload-artifact@v4

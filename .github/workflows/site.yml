@@ -20,7 +20,7 @@ concurrency: site
 
 env:
   # `rust-version` of Cargo.toml.
-  RUSTUP_TOOLCHAIN: "1.95"
+  RUSTUP_TOOLCHAIN: "1.100"
 
 jobs:
   build:
@@ -31,7 +31,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 22
+          node-version: 26
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends clang llvm
       - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --target wasm32-unknown-unknown
       - run: cargo xtask site site
