@@ -181,7 +181,7 @@ pub const IROH_RELAY: Prerequisite = Prerequisite {
     name: "iroh-relay",
     check: |workspace| version(workspace, "iroh-relay", &["--version"]),
     install: Install::Command(
-        "cargo install iroh-relay --version 1.4.1 --features server --locked --debug --config profile.dev.debug=false",
+        "cargo install iroh-relay --version 1.7.0 --features server --locked --debug --config profile.dev.debug=false",
     ),
 };
 
@@ -388,7 +388,7 @@ pub const BINFMT: Prerequisite = Prerequisite {
 pub const NODE: Prerequisite = Prerequisite {
     name: "Node.js",
     check: node,
-    install: Install::ByHand("install Node.js 20.19 or newer with npm, from https://nodejs.org"),
+    install: Install::ByHand("install Node.js 26 or newer with npm, from https://nodejs.org"),
 };
 
 /// The web view of the desktop app, to build with.
@@ -502,7 +502,7 @@ fn is_there(workspace: &Workspace, program: &str, args: &[&str]) -> Result<Strin
 }
 
 /// The oldest Node.js that the tools of the front end run on.
-const NODE_MIN: (u32, u32) = (20, 19);
+const NODE_MIN: (u32, u32) = (26, 0);
 
 fn node(workspace: &Workspace) -> Result<String, String> {
     let found = version(workspace, "node", &["--version"])?;
@@ -516,7 +516,7 @@ fn node(workspace: &Workspace) -> Result<String, String> {
     }
 }
 
-/// Major and minor of `v20.20.2`.
+/// Major and minor of `v26.15.1`.
 fn version_of(said: &str) -> Option<(u32, u32)> {
     let mut parts = said.trim().trim_start_matches('v').split('.');
     // What is no number is no version; the caller says what was found.
@@ -567,7 +567,7 @@ mod tests {
 
     #[test]
     fn versions_are_compared_by_number() {
-        assert_eq!(version_of("v20.20.2\n"), Some((20, 20)));
+        assert_eq!(version_of("v26.15.1\n"), Some((26, 15)));
         assert!(version_of("v9.9.0") < Some(NODE_MIN));
         assert!(version_of("v100.0.0") > Some(NODE_MIN));
         assert_eq!(version_of("node"), None);

@@ -24,8 +24,10 @@ pub enum FrameError {
 
 /// Writes the version and the postcard body.
 pub(crate) fn encode_body<T: Serialize>(prefix: &[u8], body: &T) -> Vec<u8> {
-    postcard::to_extend(body, prefix.to_vec())
-        .expect("our frames hold only types that postcard encodes, and a Vec grows")
+    let mut bytes = prefix.to_vec();
+    postcard::to_extend(body, &mut bytes)
+        .expect("our frames hold only types that postcard encodes, and a Vec grows");
+    bytes
 }
 
 /// Reads the body of a frame that begins with its version. Only the `known` version can be read.
@@ -42,8 +44,5 @@ pub(crate) fn decode_versioned<T: DeserializeOwned>(
 
 /// Reads a postcard body that must fill `bytes` to the end.
 pub(crate) fn decode_body<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, FrameError> {
-    match postcard::take_from_bytes(bytes) {
-        Ok((body, [])) => Ok(body),
-        Ok(_) | Err(_) => Err(FrameError::Malformed),
-    }
+    postcard::from_bytes_exact(bytes).map_err(|_| FrameError::Malformed)
 }

@@ -4,10 +4,10 @@
 //! and the name of the secret, so that none passes for another. Must never give out what does not
 //! open.
 
-use chacha20poly1305::{AeadInPlace as _, KeyInit as _, Tag, XChaCha20Poly1305, XNonce};
+use chacha20poly1305::{AeadInOut as _, KeyInit as _, Tag, XChaCha20Poly1305, XNonce};
 use kukuri_domain::topic::GroupId;
 use kukuri_ports::{GroupSecretName, SecretBytes, StoreError};
-use rand::{TryRngCore as _, rngs::OsRng};
+use rand::{TryRng as _, rngs::SysRng};
 use zeroize::Zeroizing;
 
 use crate::convert::secret_columns;
@@ -37,14 +37,14 @@ impl Sealer {
         let mut sealed = [0; SEALED_BYTES];
         let (nonce, rest) = sealed.split_at_mut(NONCE_BYTES);
         let (body, tag) = rest.split_at_mut(SECRET_BYTES);
-        OsRng
+        SysRng
             .try_fill_bytes(nonce)
             .map_err(|error| StoreError::Other(Box::new(error)))?;
         body.copy_from_slice(secret.expose());
-        let nonce = XNonce::from_slice(nonce);
+        let nonce = XNonce::try_from(&*nonce).expect("it has the length of a nonce");
         let made = self
             .0
-            .encrypt_in_place_detached(nonce, &bound_to(group, name), body)
+            .encrypt_inout_detached(&nonce, &bound_to(group, name), body.into())
             .expect("32 bytes are far below the cipher's limit");
         tag.copy_from_slice(&made);
         Ok(sealed)
@@ -61,11 +61,11 @@ impl Sealer {
         let (body, tag) = rest.split_at(SECRET_BYTES);
         let mut secret = Zeroizing::new([0; SECRET_BYTES]);
         secret.copy_from_slice(body);
-        let nonce = XNonce::from_slice(nonce);
-        let tag = Tag::from_slice(tag);
+        let nonce = XNonce::try_from(nonce).ok()?;
+        let tag = Tag::try_from(tag).ok()?;
         let bound_to = bound_to(group, name);
         self.0
-            .decrypt_in_place_detached(nonce, &bound_to, secret.as_mut(), tag)
+            .decrypt_inout_detached(&nonce, &bound_to, secret.as_mut_slice().into(), &tag)
             // There is one way to fail.
             .ok()?;
         Some(SecretBytes::new(*secret))

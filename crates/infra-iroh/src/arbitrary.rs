@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use proptest::{arbitrary::any, strategy::Strategy};
-use rand::{RngCore as _, SeedableRng as _, rngs::StdRng};
+use rand::{Rng as _, SeedableRng as _, rngs::StdRng};
 
 /// Random bytes that shrink only in length. `vec(any::<u8>(), ..)` keeps a state for each byte, which
 /// takes longer than the parser does.

@@ -10,7 +10,7 @@ use kukuri_domain::{
     topic::HandshakeKey,
     wire::{Hello, Welcome},
 };
-use rand::Rng as _;
+use rand::RngExt as _;
 
 use crate::topics::{Topic, Topics};
 

@@ -19,7 +19,7 @@ use kukuri_domain::{
     wire::{FrameError, MEET_ALPN, MeetFrame},
 };
 use kukuri_ports::{NetworkError, Reason};
-use rand::{Rng as _, seq::SliceRandom as _};
+use rand::{RngExt as _, seq::SliceRandom as _};
 use thiserror::Error;
 use tokio::{sync::Semaphore, time::timeout};
 use tracing::debug;

@@ -9,7 +9,7 @@ use chacha20poly1305::{
     aead::{Aead as _, Payload},
 };
 use kukuri_ports::VaultError;
-use rand::{TryRngCore as _, rngs::OsRng};
+use rand::{TryRng as _, rngs::SysRng};
 use zeroize::Zeroizing;
 
 pub(crate) const SALT_BYTES: usize = 16;
@@ -85,7 +85,7 @@ pub(crate) fn has_plain_form(of: &[u8; SALT_BYTES]) -> bool {
 /// Random bytes of the operating system.
 pub(crate) fn random<const N: usize>() -> Result<[u8; N], VaultError> {
     let mut bytes = [0; N];
-    OsRng
+    SysRng
         .try_fill_bytes(&mut bytes)
         .map_err(|e| VaultError::Access(Box::new(e)))?;
     Ok(bytes)
@@ -129,8 +129,8 @@ impl PassphraseKey {
 
     /// Seals with XChaCha20-Poly1305. `nonce` must never have been used with this key.
     pub(crate) fn encrypt(&self, nonce: &[u8; NONCE_BYTES], aad: &[u8], msg: &[u8]) -> Vec<u8> {
-        XChaCha20Poly1305::new(self.key.as_ref().into())
-            .encrypt(XNonce::from_slice(nonce), Payload { msg, aad })
+        XChaCha20Poly1305::new(self.expose().into())
+            .encrypt(&XNonce::from(*nonce), Payload { msg, aad })
             .expect("what lies in memory is far below the cipher's limit")
     }
 
@@ -141,8 +141,8 @@ impl PassphraseKey {
         aad: &[u8],
         msg: &[u8],
     ) -> Option<Zeroizing<Vec<u8>>> {
-        let opened = XChaCha20Poly1305::new(self.key.as_ref().into())
-            .decrypt(XNonce::from_slice(nonce), Payload { msg, aad });
+        let opened = XChaCha20Poly1305::new(self.expose().into())
+            .decrypt(&XNonce::from(*nonce), Payload { msg, aad });
         // There is one way to fail.
         opened.ok().map(Zeroizing::new)
     }

@@ -26,7 +26,7 @@ use std::{
 
 use async_trait::async_trait;
 use kukuri_ports::{KeyStore, SecretBytes, SecretName, SecretVault, VaultError};
-use rand::{TryRngCore as _, rngs::OsRng};
+use rand::{TryRng as _, rngs::SysRng};
 use tokio::time::timeout;
 use zeroize::Zeroizing;
 
@@ -276,7 +276,7 @@ impl Visit<'_> {
         const WHAT: &str = "self-test";
         let user = self.shared.user(WHAT);
         let mut content = Zeroizing::new(vec![0; 32]);
-        OsRng
+        SysRng
             .try_fill_bytes(&mut content)
             .map_err(|e| VaultError::Access(Box::new(e)))?;
         self.write(&user, WHAT, &content)?;

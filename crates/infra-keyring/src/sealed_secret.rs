@@ -42,7 +42,7 @@ pub fn seal_secret(
         nonce,
         ciphertext: key.encrypt(&nonce, CONTEXT, secret),
     };
-    Ok(postcard::to_stdvec(&sealed).expect("a vector has room"))
+    Ok(postcard::to_vec(&sealed).expect("a vector has room"))
 }
 
 /// Opens what [`seal_secret`] has made. Blocks.
@@ -87,7 +87,7 @@ mod tests {
         assert!(matches!(wrong, Err(VaultError::WrongPassphrase)));
         let mut absurd: Sealed = postcard::from_bytes(&sealed).expect("it is ours");
         absurd.memory_kib = u32::MAX;
-        let absurd = open_secret(&postcard::to_stdvec(&absurd).expect("written"), &right);
+        let absurd = open_secret(&postcard::to_vec(&absurd).expect("written"), &right);
         assert!(matches!(absurd, Err(VaultError::Corrupt(_))));
     }
 

@@ -15,7 +15,7 @@ use std::{
 
 use etcetera::BaseStrategy as _;
 use kukuri_domain::file::safe_name;
-use rand::Rng as _;
+use rand::RngExt as _;
 use thiserror::Error;
 
 /// The name of the program's folders.

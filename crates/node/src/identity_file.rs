@@ -13,7 +13,7 @@ use std::{
 
 use kukuri_application::{catalogue::problems::KeyRemedy, ports::KeyStore};
 use kukuri_domain::{AuthorId, DeviceId, PeerId};
-use rand::{TryRngCore as _, rngs::OsRng};
+use rand::{TryRng as _, rngs::SysRng};
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
@@ -58,7 +58,7 @@ pub enum IdentityFileError {
     },
     /// The operating system gave no random bytes.
     #[error("the operating system gives no random bytes")]
-    Random(#[source] rand::rand_core::OsError),
+    Random(#[source] rand::rngs::SysError),
 }
 
 /// The public halves of a profile's keys.
@@ -110,7 +110,7 @@ impl IdentityFile {
     /// [`IdentityFileError::Random`].
     pub fn new(key_store: KeyringStore) -> Result<Self, IdentityFileError> {
         let mut id = [0; 16];
-        OsRng
+        SysRng
             .try_fill_bytes(&mut id)
             .map_err(IdentityFileError::Random)?;
         Ok(Self {

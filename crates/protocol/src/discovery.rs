@@ -30,7 +30,7 @@ use kukuri_domain::{
     peer::{ConnectionState, FoundBy, SourceKind},
 };
 use kukuri_ports::Announced;
-use rand::{Rng, SeedableRng, rngs::SmallRng};
+use rand::{RngExt, SeedableRng, rngs::SmallRng};
 
 use crate::schedule::Turn;
 use attempts::AttemptLog;

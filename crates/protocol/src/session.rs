@@ -57,7 +57,7 @@ use kukuri_domain::{
     topic::Visibility,
     wire::last_cut,
 };
-use rand::{Rng as _, SeedableRng as _, rngs::StdRng};
+use rand::{RngExt as _, SeedableRng as _, rngs::StdRng};
 
 use agreements::Agreements;
 use bucket::{Buckets, Rate};

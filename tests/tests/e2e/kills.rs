@@ -15,7 +15,7 @@ use kukuri_harness::{
 };
 use kukuri_infra_db::{Database, OpenOptions};
 use kukuri_node::platform::SystemClock;
-use rand::{Rng as _, SeedableRng as _, rngs::StdRng};
+use rand::{RngExt as _, SeedableRng as _, rngs::StdRng};
 use serde_json::Value;
 use tempfile::TempDir;
 use tokio::time::sleep;

@@ -13,7 +13,7 @@ use kukuri_harness::{
 };
 use kukuri_infra_iroh::testnet::{PrivateDht, PrivateDhtConfig};
 use kukuri_node::platform::StopSignals;
-use rand::Rng as _;
+use rand::RngExt as _;
 use serde_json::Value;
 
 use crate::{DHT_NODES, LIMIT};

@@ -13,7 +13,7 @@ use kukuri_harness::{
     usage::{family, share_mb},
 };
 use kukuri_window_harness::window::{AppProfile, Screen, Window, packaged_program};
-use rand::{Rng as _, SeedableRng as _, rngs::StdRng};
+use rand::{RngExt as _, SeedableRng as _, rngs::StdRng};
 
 /// 500 MiB, for the app with its node and its web view.
 const MEMORY_MB_MAX: f64 = 524.0;

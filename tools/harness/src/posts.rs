@@ -8,7 +8,7 @@ use std::ops::Range;
 use anyhow::Context as _;
 use kukuri_domain::{AuthorId, SignedEvent, TopicName, UnixMs, VerifiedEvent, event::Draft};
 use nostr::{event::SignEvent as _, key::Keys};
-use rand::{Rng as _, SeedableRng as _, rngs::StdRng, seq::IndexedRandom as _};
+use rand::{RngExt as _, SeedableRng as _, rngs::StdRng, seq::IndexedRandom as _};
 use tokio::task::JoinSet;
 
 /// Size of the text of a post, in bytes.

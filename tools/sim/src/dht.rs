@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use kukuri_domain::PeerId;
-use rand::{Rng as _, rngs::StdRng};
+use rand::{RngExt as _, rngs::StdRng};
 
 /// Nodes that keep a slot. In a network that is cut in two each side reaches half of them.
 const NODES: usize = 8;

@@ -8,7 +8,7 @@ use kukuri_protocol::{
     discovery::{self, Discovery},
     session::{self, Session},
 };
-use rand_gossip::rngs::StdRng as GossipRng;
+use rand::rngs::StdRng;
 
 use crate::{
     author::Author,
@@ -33,7 +33,7 @@ pub struct Node {
 pub(crate) struct Life {
     pub(crate) session: Session,
     pub(crate) discovery: Discovery,
-    pub(crate) gossip: proto::State<PeerId, GossipRng>,
+    pub(crate) gossip: proto::State<PeerId, StdRng>,
     /// By the number of the other node.
     pub(crate) links: BTreeMap<usize, Link>,
     pub(crate) session_timers: HashMap<session::Timer, u64>,

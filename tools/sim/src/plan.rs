@@ -3,7 +3,7 @@
 //! Owns sizes, weather and the times of faults. Must never look at a run: the same seed gives the
 //! same plan.
 
-use rand::{Rng as _, SeedableRng as _, rngs::StdRng, seq::SliceRandom as _};
+use rand::{RngExt as _, SeedableRng as _, rngs::StdRng, seq::SliceRandom as _};
 
 const SECOND_US: u64 = 1_000_000;
 

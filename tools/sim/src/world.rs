@@ -21,7 +21,7 @@ use iroh_gossip::proto;
 use kukuri_domain::{EventId, Now, PeerId, TopicKeys, UnixMs, VerifiedEvent, peer::SourceKind};
 use kukuri_ports::{SyncAnswer, SyncRequest};
 use kukuri_protocol::{discovery, session};
-use rand::{Rng as _, SeedableRng as _, rngs::StdRng};
+use rand::{RngExt as _, SeedableRng as _, rngs::StdRng};
 use tokio::time::Instant;
 
 use crate::{

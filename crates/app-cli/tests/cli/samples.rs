@@ -1,6 +1,6 @@
 //! Files that a user of the tests has.
 
-use rand::{RngCore as _, SeedableRng as _, rngs::StdRng};
+use rand::{Rng as _, SeedableRng as _, rngs::StdRng};
 
 /// Bytes of no known type. Each length gives other ones.
 pub fn noise(bytes: usize) -> Vec<u8> {

@@ -202,7 +202,7 @@ fn slow_an_import_that_reached_nobody_says_so_and_its_repetition_delivers_it() {
     says(&laptop, &["erase"]).check(2, &[warning]);
 
     let _node = up(&server);
-    let peers = format!("network.peers={}", near(&server));
+    let peers = near(&server);
     let said = import(&["--require-receipt", "--json", "--set", &peers]);
     said.check(0, &[]);
     let form: Value = serde_json::from_str(&said.out).expect("one document");
@@ -231,6 +231,6 @@ fn slow_a_read_without_a_node_says_how_old_the_last_sync_is() {
     says(&machine, &["kv", "get", "shed", "other"]).check(8, &["the last sync of #shed"]);
     assert_eq!(ok(&machine, &["kv", "export", "shed"]).err, "");
 
-    ok(&machine, &["topic", "join", "lobby"]);
+    ok(&machine, &["topic", "join", "lobby", "--public"]);
     ok(&machine, &["kv", "export", "lobby"]).check(0, &["no sync of #lobby is on record"]);
 }

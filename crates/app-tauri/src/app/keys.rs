@@ -17,7 +17,7 @@ use kukuri_wiring::{
     author_key::{self, Import},
     keys,
 };
-use rand::Rng as _;
+use rand::RngExt as _;
 use toml_edit::{Item, value};
 use zeroize::Zeroizing;
 

@@ -44,7 +44,7 @@ use kukuri_protocol::{
     schedule::Schedule,
     session::Writers,
 };
-use rand::{TryRngCore as _, rngs::OsRng};
+use rand::{TryRng as _, rngs::SysRng};
 use tokio::{
     sync::{mpsc, oneshot, watch},
     time::{Instant, sleep_until, timeout},
@@ -984,7 +984,7 @@ async fn known_peers(ports: Ports, topic: TopicId) -> Ended {
 /// Draws 32 random bytes from the operating system, for a new key or secret.
 pub(super) fn drawn() -> SecretBytes {
     let mut bytes = [0; 32];
-    if let Err(error) = OsRng.try_fill_bytes(&mut bytes) {
+    if let Err(error) = SysRng.try_fill_bytes(&mut bytes) {
         // Fall back on the thread's generator, which the operating system has seeded.
         tracing::error!(%error, "the operating system gives no random bytes");
         bytes = rand::random();

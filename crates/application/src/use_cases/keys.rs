@@ -17,7 +17,7 @@ mod moving;
 pub use failures::{of_first_start, of_move, of_passphrase, of_setup, of_vault};
 pub use moving::{MoveError, Moved, clear_leftovers, move_keys};
 
-use rand::{TryRngCore as _, rngs::OsRng};
+use rand::{TryRng as _, rngs::SysRng};
 use thiserror::Error;
 
 use crate::{
@@ -323,7 +323,7 @@ async fn existing_or_new(
 
 pub(crate) fn random_secret() -> Result<SecretBytes, KeySetupError> {
     let mut bytes = zeroize::Zeroizing::new([0; 32]);
-    OsRng
+    SysRng
         .try_fill_bytes(bytes.as_mut())
         .map_err(|e| KeySetupError::Random(Box::new(e)))?;
     Ok(SecretBytes::new(*bytes))

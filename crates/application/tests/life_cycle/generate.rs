@@ -8,7 +8,7 @@ mod reading;
 mod thieves;
 mod timers;
 
-use rand::{Rng as _, SeedableRng as _, rngs::StdRng, seq::IteratorRandom as _};
+use rand::{RngExt as _, SeedableRng as _, rngs::StdRng, seq::IteratorRandom as _};
 
 use crate::{
     acts::{COPY, Device, NAMES, PEOPLE, Person, TOPICS, Topic},
@@ -71,7 +71,7 @@ pub struct Generator {
 impl Generator {
     pub fn new(seed: u64) -> Self {
         let mut rng = StdRng::seed_from_u64(seed);
-        let pair = PEOPLE.into_iter().choose_multiple(&mut rng, 2);
+        let pair = PEOPLE.into_iter().sample(&mut rng, 2);
         let shifts = rng.random_ratio(1, 6).then(|| [pair[0], pair[1]]);
         Self {
             rng,

@@ -47,7 +47,7 @@ impl WayBack {
         let peers = self.peers.iter();
         let peers = peers.map(|spec| (spec.peer, spec.addresses.clone()));
         let body: Body = (self.found.to_wire(), peers.collect());
-        postcard::to_stdvec(&body).expect("a vector has room")
+        postcard::to_vec(&body).expect("a vector has room")
     }
 
     fn decode(bytes: &[u8]) -> Option<Self> {

@@ -20,7 +20,7 @@ use iroh_dns::pkarr::{SignedPacket, Timestamp};
 use kukuri_domain::{UnixMs, ip::is_public};
 use kukuri_ports::Priority;
 use n0_mainline::{MutableItem, SigningKey};
-use rand::Rng;
+use rand::RngExt as _;
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep};

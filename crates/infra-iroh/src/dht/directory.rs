@@ -16,7 +16,7 @@ use kukuri_domain::{
 };
 use kukuri_ports::Priority;
 use n0_mainline::{MutableItem, SigningKey};
-use rand::Rng as _;
+use rand::RngExt as _;
 use rand::seq::SliceRandom as _;
 use tokio::time::{Instant, sleep};
 use tracing::debug;

@@ -15,7 +15,7 @@ use futures_util::{Stream, StreamExt as _};
 use iroh::{EndpointId, SecretKey};
 use kukuri_domain::SwarmId;
 use kukuri_ports::Priority;
-use rand::Rng;
+use rand::RngExt as _;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 use tracing::debug;

@@ -14,7 +14,7 @@ use kukuri_domain::{
     wire::{GroupFrame, GroupRefusal, GroupRequest},
 };
 use kukuri_ports::{GroupAnswer, GroupError, GroupLog, GroupQuestion};
-use rand::Rng as _;
+use rand::RngExt as _;
 
 use super::{Ends, comparing::compare, read, statements::give, write};
 use crate::{

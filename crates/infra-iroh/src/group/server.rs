@@ -18,7 +18,7 @@ use kukuri_domain::{
     wire::{GroupFrame, GroupRefusal, GroupRequest},
 };
 use kukuri_ports::{GroupAsked, GroupReply};
-use rand::Rng as _;
+use rand::RngExt as _;
 use tokio::time::{Instant, sleep_until};
 
 use super::{

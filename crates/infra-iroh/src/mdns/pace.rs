@@ -5,7 +5,7 @@
 
 use std::time::Duration;
 
-use rand::Rng as _;
+use rand::RngExt as _;
 use tokio::time::Instant;
 
 /// Between the first two questions; each further pause is twice as long.

@@ -54,8 +54,9 @@ pub(super) fn encode(
     // Room for all at once: a growing buffer would leave copies behind.
     let secrets: usize = form.groups.iter().map(|group| group.secrets.len()).sum();
     let room = 256 + 64 * form.groups.len() + 72 * secrets;
-    let plain = postcard::to_extend(&form, Vec::with_capacity(room));
-    let mut plain = plain.expect("numbers and bytes are what postcard encodes, and a Vec grows");
+    let mut plain = Vec::with_capacity(room);
+    postcard::to_extend(&form, &mut plain)
+        .expect("numbers and bytes are what postcard encodes, and a Vec grows");
     plain.extend(files_bytes.into_iter().flat_map(u64::to_be_bytes));
     Zeroizing::new(plain)
 }

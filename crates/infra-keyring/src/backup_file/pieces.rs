@@ -7,7 +7,7 @@
 
 use std::io::{self, Read, Write};
 
-use chacha20poly1305::{AeadInPlace as _, KeyInit as _, XChaCha20Poly1305, XNonce};
+use chacha20poly1305::{AeadInOut as _, KeyInit as _, XChaCha20Poly1305, XNonce};
 use zeroize::Zeroizing;
 
 use super::{BackupError, Rest, Step};
@@ -41,7 +41,7 @@ pub(super) fn sealed_bytes(bytes: u64) -> u64 {
 impl Pieces {
     pub(super) fn new(key: &Zeroizing<[u8; 32]>, section: Section, bytes: u64) -> Self {
         Self {
-            cipher: XChaCha20Poly1305::new(key.as_ref().into()),
+            cipher: XChaCha20Poly1305::new((&*key).into()),
             section,
             bytes,
             number: 0,
@@ -78,7 +78,7 @@ impl Pieces {
             done += length as u64;
             let nonce = self.nonce(done == self.bytes)?;
             self.cipher
-                .encrypt_in_place(XNonce::from_slice(&nonce), b"", &mut piece)
+                .encrypt_in_place(&XNonce::from(nonce), b"", &mut piece)
                 .expect("a piece is far below the cipher's limit, and a Vec grows");
             out.write_all(&piece)?;
             step(done)?;
@@ -102,7 +102,7 @@ impl Pieces {
             let nonce = self.nonce(done == self.bytes)?;
             let opened = self
                 .cipher
-                .decrypt_in_place(XNonce::from_slice(&nonce), b"", &mut piece);
+                .decrypt_in_place(&XNonce::from(nonce), b"", &mut piece);
             // There is one way to fail.
             opened.map_err(|_| BackupError::Damaged)?;
             out.write_all(&piece).map_err(BackupError::Output)?;

@@ -64,9 +64,9 @@ impl PassphraseKey {
         vault.extend_from_slice(&self.salt);
         vault.extend_from_slice(&nonce);
 
-        let plain = postcard::to_extend(entries, Vec::with_capacity(ENTRIES_BYTES_HINT))
+        let mut plain = Zeroizing::new(Vec::with_capacity(ENTRIES_BYTES_HINT));
+        postcard::to_extend(entries, &mut *plain)
             .expect("strings and bytes are what postcard encodes, and a Vec grows");
-        let plain = Zeroizing::new(plain);
         let sealed = self.encrypt(&nonce, &vault, &plain);
         vault.extend_from_slice(&sealed);
         vault.extend_from_slice(&checksum(&vault));

@@ -5,7 +5,7 @@
 
 use kukuri_domain::{Now, limits::RECORD_PEERS_MAX};
 use kukuri_ports::{Announced, Reason};
-use rand::{Rng as _, seq::IteratorRandom as _};
+use rand::{RngExt as _, seq::IteratorRandom as _};
 
 use super::{Discovery, Effect, HALF_MINUTE_MS, MINUTE_SPREAD_MS, SourceFailure, Timer, explain};
 use crate::{discovery::AttemptResult, schedule::Turn};
@@ -19,7 +19,7 @@ impl Discovery {
             .neighbours
             .keys()
             .copied()
-            .choose_multiple(&mut self.rng, RECORD_PEERS_MAX);
+            .sample(&mut self.rng, RECORD_PEERS_MAX);
         self.log.begin_announcement(minute, self.started, now);
         out.push(Effect::Announce {
             minute,

@@ -4,7 +4,7 @@
 //! still looks for members and publishes its record, so that new members find it.
 
 use kukuri_domain::{Now, PeerId, peer::SourceKind};
-use rand::Rng as _;
+use rand::RngExt as _;
 
 use super::{Discovery, Effect, Timer};
 use crate::schedule::Turn;

@@ -9,7 +9,7 @@ use kukuri_domain::{
     peer::{ConnectionState, SourceKind},
 };
 use kukuri_ports::{Candidate, Reason};
-use rand::{Rng as _, seq::IteratorRandom as _};
+use rand::{RngExt as _, seq::IteratorRandom as _};
 
 use super::{
     Discovery, Effect, ISLAND_DIALS_PER_TICK, RECORDS_ENOUGH, SourceFailure, Timer,
@@ -59,7 +59,7 @@ impl Discovery {
             // Join through several members, not all through the one that published.
             let others = listed
                 .into_iter()
-                .choose_multiple(&mut self.rng, ISLAND_DIALS_PER_TICK);
+                .sample(&mut self.rng, ISLAND_DIALS_PER_TICK);
             for peer in others {
                 self.peers.insert_listed(peer);
             }

@@ -56,7 +56,7 @@ impl Membership {
         let mut asked: Vec<PeerId> = sources.intersection(&neighbours).copied().collect();
         if asked.is_empty() || !self.returning.is_up_to_date() {
             let others = sources.difference(&neighbours).copied();
-            asked.extend(others.choose_multiple(&mut self.rng, DIALLED_MAX));
+            asked.extend(others.sample(&mut self.rng, DIALLED_MAX));
         }
         let mut pending = Tries::eager();
         for peer in asked {

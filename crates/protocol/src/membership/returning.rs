@@ -11,7 +11,7 @@ use std::{
 };
 
 use kukuri_domain::{AuthorId, EventId, Now, PeerId};
-use rand::{Rng as _, seq::IteratorRandom as _};
+use rand::{RngExt as _, seq::IteratorRandom as _};
 
 use super::{Effect, Membership, News, asking::About, tries::Tries};
 
@@ -213,7 +213,7 @@ impl Membership {
         if mem::take(&mut self.returning.has_news) {
             let reached = self.presence.seen_within(REACHED_MS, now);
             let reached = reached.filter(|peer| self.returning.tries.contains(*peer));
-            for peer in reached.choose_multiple(&mut self.rng, TOLD_AT_ONCE) {
+            for peer in reached.sample(&mut self.rng, TOLD_AT_ONCE) {
                 let soon_ms = now.mono_ms + TOLD_AFTER_MS;
                 self.returning.tries.hurry(peer, soon_ms);
             }

@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::PeerId;
-use rand::Rng;
+use rand::{Rng, RngExt as _};
 
 /// Pauses between two tries, in milliseconds. The last one stays.
 const PAUSES_MS: [u64; 5] = [5_000, 10_000, 20_000, 40_000, 60_000];

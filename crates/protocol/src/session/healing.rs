@@ -14,7 +14,7 @@ use kukuri_domain::{
     limits::EVENT_FUTURE_MS_MAX,
     wire::{GossipFrame, SetSummary, last_cut},
 };
-use rand::Rng as _;
+use rand::RngExt as _;
 
 use super::{Effect, Session, SummaryFor, Timer};
 

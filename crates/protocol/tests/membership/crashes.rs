@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use kukuri_domain::roster::Act;
 use kukuri_protocol::membership::{Command, Input};
-use rand::Rng as _;
+use rand::RngExt as _;
 
 use crate::world::{World, node};
 

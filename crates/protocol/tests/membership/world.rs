@@ -19,7 +19,7 @@ use kukuri_protocol::membership::{
     Answer, AskToken, Command, Done, Effect, Followed, Input, Me, Membership, News, Question,
     ROTATE_DAYS, Refused, Way,
 };
-use rand::{Rng as _, SeedableRng as _, rngs::StdRng, seq::IteratorRandom as _};
+use rand::{RngExt as _, SeedableRng as _, rngs::StdRng, seq::IteratorRandom as _};
 
 pub const START: UnixMs = UnixMs(1_700_000_000_000);
 
@@ -533,7 +533,7 @@ impl World {
                 let others: Vec<usize> = others.collect();
                 let others = others
                     .into_iter()
-                    .choose_multiple(&mut self.rng, NEIGHBOURS - near.len());
+                    .sample(&mut self.rng, NEIGHBOURS - near.len());
                 for other in others {
                     self.connect(node, other, epoch.id);
                 }

@@ -11,7 +11,7 @@ use kukuri_domain::{
 };
 use kukuri_ports::{PostState, StoreTrouble, SyncAnswer, SyncRequest, sync_set::SyncSet};
 use kukuri_protocol::session::{Arrival, Effect, Event, Input, Session, Timer};
-use rand::{Rng as _, SeedableRng as _, rngs::StdRng};
+use rand::{RngExt as _, SeedableRng as _, rngs::StdRng};
 
 use crate::bench::{Author, START, of_set, peer, topic};
 

@@ -7,7 +7,7 @@ use std::{
 };
 
 use n0_mainline::{MutableItem, SigningKey};
-use rand::{Rng as _, SeedableRng as _, rngs::StdRng};
+use rand::{RngExt as _, SeedableRng as _, rngs::StdRng};
 use serde_bencode::value::Value;
 
 use super::{

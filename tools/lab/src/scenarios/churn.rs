@@ -7,7 +7,7 @@ use kukuri_harness::{
     node::fresh_topic,
     stats::{Check, Report, millis},
 };
-use rand::{Rng as _, SeedableRng as _, rngs::StdRng, seq::IndexedRandom as _};
+use rand::{RngExt as _, SeedableRng as _, rngs::StdRng, seq::IndexedRandom as _};
 use tokio::time::{Instant, sleep};
 
 use super::{all_hear, meet, up};

@@ -8,8 +8,7 @@ use kukuri_protocol::{
     discovery::{self, Discovery},
     session::{self, Session},
 };
-use rand::Rng as _;
-use rand_gossip::{SeedableRng as _, rngs::StdRng as GossipRng};
+use rand::{RngExt as _, SeedableRng as _, rngs::StdRng};
 
 use super::{Cut, Inside, World};
 use crate::{
@@ -70,7 +69,7 @@ impl World {
             id,
             proto::PeerData::default(),
             proto::Config::default(),
-            GossipRng::seed_from_u64(seed.rotate_left(16)),
+            StdRng::seed_from_u64(seed.rotate_left(16)),
         );
         let now_us = self.queue.now_us();
         let target = &mut self.nodes[node];

@@ -5,7 +5,7 @@ use std::time::Duration;
 use iroh_gossip::proto::{self, InEvent, OutEvent, state::MessageKind};
 use kukuri_domain::PeerId;
 use kukuri_protocol::{discovery, session};
-use rand::Rng as _;
+use rand::RngExt as _;
 
 use super::{Inside, Why, World};
 use crate::node::{ConnectionId, Sending};

@@ -14,7 +14,7 @@ use kukuri_protocol::{
         UNSENT_PER_LOAD_MAX,
     },
 };
-use rand::Rng as _;
+use rand::RngExt as _;
 
 use super::{Inside, World};
 use crate::rules::Sabotage;

@@ -33,7 +33,7 @@ impl PeerSource for MembersSource {
     fn find(&self, _: Query) -> CandidateStream {
         let places = self.places.borrow().clone();
         let others = places.iter().copied().filter(|peer| *peer != self.local);
-        let tried = others.choose_multiple(&mut rand::rng(), TRIED_MAX);
+        let tried = others.sample(&mut rand::rng(), TRIED_MAX);
         // The device may not have joined this epoch yet. With `false`, the network asks it before it dials.
         let candidate = |peer| Ok(Candidate::new(peer, Vec::new(), false));
         stream::iter(tried.into_iter().map(candidate)).boxed()

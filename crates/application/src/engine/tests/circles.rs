@@ -8,7 +8,7 @@ use kukuri_domain::{
     AuthorId, EventId, SwarmId, TopicId,
     circle::{CircleRole, Page, Subject, Word},
 };
-use rand::{Rng as _, SeedableRng as _, rngs::StdRng};
+use rand::{RngExt as _, SeedableRng as _, rngs::StdRng};
 use rstest::rstest;
 
 use super::*;

@@ -1,7 +1,7 @@
 //! Makes the random secrets of browsers, such as sign-in codes and cookies, and the hashes that the node keeps of them.
 
 use data_encoding::BASE32_NOPAD;
-use rand::{Rng as _, seq::IndexedRandom as _};
+use rand::{RngExt as _, seq::IndexedRandom as _};
 
 /// Digits and letters without those that people confuse.
 const SHORT_ALPHABET: &[u8] = b"23456789ABCDEFGHJKMNPQRSTVWXYZ";

@@ -5,7 +5,7 @@
 
 mod members;
 
-use rand::{Rng as _, SeedableRng as _, rngs::StdRng, seq::IndexedRandom as _};
+use rand::{RngExt as _, SeedableRng as _, rngs::StdRng, seq::IndexedRandom as _};
 
 use crate::acts::{COPIES, FAKE_TOPIC, RESERVED_KEYS, TEXT_KEYS, THIEFS_PROFILES, lines};
 

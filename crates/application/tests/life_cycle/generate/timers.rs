@@ -1,6 +1,6 @@
 //! Plans the runs that are about timers: a family sets them, posts, deletes and stays away, also with wrong clocks.
 
-use rand::{Rng as _, SeedableRng as _, rngs::StdRng, seq::IndexedRandom as _};
+use rand::{RngExt as _, SeedableRng as _, rngs::StdRng, seq::IndexedRandom as _};
 
 use super::reading::YEAR_MINUTES;
 use crate::acts::lines;
