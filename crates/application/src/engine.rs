@@ -63,6 +63,7 @@ mod tests;
 mod timers;
 mod topic;
 pub mod topic_names;
+mod value_erasure;
 pub(crate) mod welcomes;
 
 use std::{

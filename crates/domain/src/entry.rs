@@ -4,6 +4,7 @@
 //! when a write arrived: any two members that hold the same writes see the same state.
 
 mod clock;
+mod erasure;
 mod key;
 mod value;
 
@@ -13,6 +14,7 @@ use crate::{
 };
 
 pub use clock::{CLOCK_TAG, Hlc};
+pub use erasure::Erasure;
 pub use key::{EntryKey, EntryKeyError};
 pub use value::{EntryValue, ValueError};
 
@@ -51,6 +53,8 @@ pub struct Entry<'a> {
     pub is_copy: bool,
     /// Whether a node wrote it by itself, to bring back an earlier write (ADR 0117).
     pub is_repair: bool,
+    /// Whether, and how soon, it asks the members to [erase](Self::erases) values.
+    pub erasure: Option<Erasure>,
 }
 
 impl Entry<'_> {

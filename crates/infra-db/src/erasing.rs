@@ -3,7 +3,9 @@
 //! Owns the queue of deleted events, and the queries for what is due. `writer::erasing` erases. Must never select an event
 //! that has no end of its own and that its author has not deleted, except in the copy for a backup.
 
-use kukuri_domain::{AuthorId, EventId, SignedEvent, TopicId, UnixMs};
+use kukuri_domain::{
+    AuthorId, EventId, SignedEvent, TopicId, UnixMs, entry::EntryRank, limits::EVENT_FUTURE_MS_MAX,
+};
 use kukuri_ports::{QUEUED_MS_LEAST, erasable_until};
 use rusqlite::{Connection, Row, params};
 
@@ -63,11 +65,21 @@ const QUEUE: &str = concat!(
         ended_at = min(ended_at, excluded.ended_at), is_own = is_own OR excluded.is_own"
 );
 
-// A row that was queued after the present was queued under another clock, and waits no longer.
+const QUEUE_WRITE: &str = "
+    INSERT INTO erase_queue (id, topic, author, ended_at, queued_at, is_own) VALUES (?1, ?2, ?3, ?4, ?5, ?6)
+    ON CONFLICT DO UPDATE SET ended_at = excluded.ended_at, is_own = is_own OR excluded.is_own";
+
+const DEQUEUE: &str = "DELETE FROM erase_queue WHERE topic = ?1 AND id = ?2";
+
+// A row that was queued after the present was queued under another clock, and waits no longer. A write to an entry
+// that was queued long before its end waits for a second clock.
 const DELETED: &str = concat!(
     "
     SELECT e.* FROM erase_queue q CROSS JOIN events e ON e.id = q.id
     WHERE q.ended_at <= ?1 AND NOT (q.queued_at > ?2 AND q.queued_at <= ?3)
+        AND (e.kind <> ",
+    kinds!(entry),
+    " OR q.ended_at <= max(?5, q.queued_at + ?6))
         AND NOT EXISTS (SELECT 1 FROM",
     holders!(),
     "WHERE t.until IS NULL OR t.until > ?1)
@@ -98,7 +110,7 @@ const HOLDERS: &str = concat!(
     "WHERE e.id = ?1"
 );
 
-// These three go through the queue, which has the deletions of some minutes.
+// These three go through the queue, which has the deleted messages of some minutes, and the values of up to 30 days.
 const DELETERS: &str = "SELECT DISTINCT topic, author FROM erase_queue WHERE NOT is_own";
 const SPARE: &str = "
     INSERT OR IGNORE INTO spared_deletions (topic, id)
@@ -168,13 +180,13 @@ impl Batch {
         let mut batch = Self::default();
         match selection {
             Selection::Ended { now, agreed_now } => {
-                if let Some(agreed_now) = agreed_now {
-                    let until = erasable_until((*now).min(*agreed_now));
+                let agreed_until = agreed_now.map(|agreed| erasable_until(agreed.min(*now)));
+                if let Some(until) = agreed_until {
                     for event in list_expired(conn, until, |_| true)? {
                         batch.remove_everywhere(conn, &event)?;
                     }
                 }
-                batch.deleted = list_deleted(conn, *now)?;
+                batch.deleted = list_deleted(conn, *now, agreed_until)?;
             }
             Selection::Replaced {
                 topic,
@@ -194,7 +206,7 @@ impl Batch {
     /// The next events that a backup leaves out, whenever they end.
     pub(crate) fn select_for_backup(conn: &Connection) -> rusqlite::Result<Self> {
         let mut batch = Self {
-            deleted: list_deleted(conn, UnixMs(u64::MAX))?,
+            deleted: list_deleted(conn, UnixMs(u64::MAX), None)?,
             removed: Vec::new(),
         };
         for event in list_ending_messages(conn)? {
@@ -238,6 +250,26 @@ pub(crate) fn queue(
     Ok(())
 }
 
+/// Queues a write to an entry, which leaves the sync set at `end`.
+pub(crate) fn queue_write(
+    conn: &Connection,
+    topic: TopicId,
+    EntryRank { id, author, .. }: EntryRank,
+    end: UnixMs,
+    now: UnixMs,
+    is_own: bool,
+) -> rusqlite::Result<()> {
+    let (end, now) = (to_column(end.0), to_column(now.0));
+    let values = params![id.0, topic.0, author.0, end, now, is_own];
+    sql::execute(conn, QUEUE_WRITE, values)?;
+    sql::execute(conn, FORGET_SPARED, [topic.0, id.0]).map(drop)
+}
+
+/// Takes an event out of the queue, because its deletion is gone.
+pub(crate) fn dequeue(conn: &Connection, topic: TopicId, id: EventId) -> rusqlite::Result<()> {
+    sql::execute(conn, DEQUEUE, [topic.0, id.0]).map(drop)
+}
+
 /// See `Erasing::cancel_erasing`.
 pub(crate) fn cancel(conn: &Connection, topic: TopicId, author: AuthorId) -> rusqlite::Result<()> {
     sql::execute(conn, SPARE, [topic.0, author.0])?;
@@ -278,10 +310,16 @@ pub(crate) fn list_ending_messages(conn: &Connection) -> rusqlite::Result<Vec<Si
     list_expired(conn, UnixMs(u64::MAX), SignedEvent::is_message_part)
 }
 
-fn list_deleted(conn: &Connection, now: UnixMs) -> rusqlite::Result<Vec<SignedEvent>> {
+fn list_deleted(
+    conn: &Connection,
+    now: UnixMs,
+    agreed_until: Option<UnixMs>,
+) -> rusqlite::Result<Vec<SignedEvent>> {
     let until = to_column(erasable_until(now).0);
     let lately = to_column(now.0.saturating_sub(QUEUED_MS_LEAST));
-    let values = params![until, lately, to_column(now.0), BATCH];
+    let agreed_until = to_column(agreed_until.unwrap_or_default().0);
+    let ahead = to_column(EVENT_FUTURE_MS_MAX);
+    let values = params![until, lately, to_column(now.0), BATCH, agreed_until, ahead];
     sql::rows(conn, DELETED, values, signed_event)
 }
 

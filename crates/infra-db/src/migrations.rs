@@ -27,6 +27,7 @@ mod m0020_erasing;
 mod m0020_loose_terms;
 mod m0021_own_events_by_time;
 mod m0022_spared_deletions;
+mod m0023_entry_erasures;
 
 use kukuri_ports::StoreError;
 use rusqlite::Connection;
@@ -37,7 +38,7 @@ use crate::error::sqlite_error;
 /// Marks the file as ours in its header ("kuku"), see `PRAGMA application_id`.
 const APPLICATION_ID: i64 = 0x6b75_6b75;
 
-fn all() -> [M<'static>; 22] {
+fn all() -> [M<'static>; 23] {
     [
         M::up_with_hook(m0001_events::SQL, |conn| {
             Ok(conn.pragma_update(None, "application_id", APPLICATION_ID)?)
@@ -75,6 +76,9 @@ fn all() -> [M<'static>; 22] {
         }),
         M::up(m0021_own_events_by_time::SQL),
         M::up(m0022_spared_deletions::SQL),
+        M::up_with_hook(m0023_entry_erasures::SQL, |conn| {
+            Ok(m0023_entry_erasures::record_earlier(conn)?)
+        }),
     ]
 }
 
@@ -144,7 +148,8 @@ pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
         m0007_edits::EMPTY,
     ];
     let missing = match schema {
-        22 => 0,
+        // Only the writer uses the table of schema 23.
+        22 | 23 => 0,
         21 => 1,
         20 => 2,
         // Only a running node reads the arrival numbers of schema 18, and the queue of erasing.

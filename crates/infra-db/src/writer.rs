@@ -13,6 +13,7 @@ pub(crate) mod conversation;
 mod delivery;
 pub(crate) mod drafts;
 pub(crate) mod entries;
+pub(crate) mod erased_values;
 pub(crate) mod erasing;
 mod erasure;
 mod events;
@@ -325,6 +326,7 @@ pub(crate) fn queries() -> Vec<&'static str> {
         conversation::QUERIES,
         delivery::QUERIES,
         entries::QUERIES,
+        erased_values::QUERIES,
         file_uses::QUERIES,
         groups::QUERIES,
         membership::QUERIES,

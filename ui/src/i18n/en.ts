@@ -351,7 +351,7 @@ export const en = {
     history: "History",
     writes: (n: number) => s(n, "write", "writes"),
     newestWrites: (n: number) => `the newest ${s(n, "write", "writes")}`,
-    kept: "Lost writes stay for at least 30 days.",
+    kept: "Lost writes stay for at least 30 days, unless they expire or their writer deletes the key.",
     moreWrites: "Show earlier writes",
     counts: "counts",
     lostBy: (by: string) => `lost by ${by}`,
@@ -401,7 +401,7 @@ export const en = {
     notWritten: (why: string) => `Not written: ${why}`,
     deleteTitle: (key: string) => `Delete ${key}?`,
     deleteText:
-      "The key then has no value for anybody in the topic. Its earlier writes stay in its history for at least 30 days, here and elsewhere.",
+      "The key then has no value for anybody in the topic. Your own earlier values will be erased, and cannot be brought back. Those of other members stay in its history.",
     deleteDo: "Delete the key",
     deleteAnyway: "Delete anyway",
     notDeleted: "Could not delete",

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use crate::{
     family::{Node, accept, create, named, near, ok, texts},
-    program::{Home, Running, json_of, run, says, up},
+    program::{Home, Running, json_of, run, says, until, up},
 };
 
 const NETWORK: i32 = 5;
@@ -233,4 +233,34 @@ fn slow_a_read_without_a_node_says_how_old_the_last_sync_is() {
 
     ok(&machine, &["topic", "join", "lobby", "--public"]);
     ok(&machine, &["kv", "export", "lobby"]).check(0, &["no sync of #lobby is on record"]);
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_newcomer_reads_no_value_that_its_writer_deleted_or_that_has_expired() {
+    let (server, _server, machine) = server_and_machine();
+    ok(&machine, &["kv", "put", "shed", "colour", "indigo"]);
+    ok(&server, &["kv", "put", "shed", "code", "4711-secret"]);
+    let expiring = ["kv", "put", "shed", "token", "0815-secret", "--ttl", "1s"];
+    ok(&server, &expiring);
+    for key in ["code", "colour"] {
+        ok(&server, &["kv", "delete", "shed", key]);
+    }
+    let has_expired = || says(&server, &["kv", "get", "shed", "token"]).code != 0;
+    until("the token has expired", has_expired);
+
+    let newcomer = named("newcomer");
+    let invite = ok(&server, &["topic", "invite", "shed"]).out;
+    accept(&newcomer, &invite, &[]).check(0, &[]);
+    for home in [&newcomer, &machine] {
+        ok(home, &["sync", "shed"]);
+        let values = |key| {
+            let history = json_of(home, &["kv", "history", "shed", key]);
+            let writes = history["history"].as_array().expect("a list").iter();
+            Vec::from_iter(writes.filter_map(|it| it["value"].as_str().map(str::to_owned)))
+        };
+        assert_eq!(values("code"), [""; 0]);
+        assert_eq!(values("token"), [""; 0]);
+        assert_eq!(values("colour"), ["indigo"]);
+    }
 }

@@ -571,7 +571,8 @@ impl Actor {
         let handle = self.handle.clone();
         self.spawn_write(async move {
             handle.correct_dates().await;
-            handle.mend_entries().await
+            handle.mend_entries().await?;
+            handle.declare_erasure().await
         });
     }
 

@@ -15,6 +15,7 @@
 
 use kukuri_domain::{
     Attachment, EntryKey, EntryValue, EventId, EventRef, Hlc, SignedEvent, TopicId, UnixMs,
+    entry::Erasure,
     event::{Draft, Verifier},
     limits::EVENT_FUTURE_MS_MAX,
 };
@@ -123,6 +124,7 @@ impl TopicHandle {
         // If the greatest timestamp in the store lies in the future, do not continue from it, because members would
         // refuse every new write. Only a write to that same key has to exceed it.
         let mut clock = if is_ahead { Hlc::default() } else { seen };
+        let erasure = self.choose_erasure(&changes).await?;
         let mut drafts = Vec::with_capacity(changes.len());
         for change in changes {
             // Exceed the timestamp of the key's current write. If that puts this write in the future, the following
@@ -143,7 +145,8 @@ impl TopicHandle {
                     next,
                     change.ttl_ms.map(end),
                 )
-                .holding(file),
+                .holding(file)
+                .erasing(erasure.filter(|_| change.is_erasing())),
             );
         }
         self.publish_writes(drafts).await
@@ -213,6 +216,8 @@ impl TopicHandle {
                 clock,
                 entry.expires_at,
             );
+            // The devices of this topic have yet to say that they can erase at once.
+            let draft = draft.erasing(entry.erasure.and(Some(Erasure::Later)));
             Some(draft.holding(write.files().first()).copied(is_copy))
         };
         let drafts = writes.iter().filter_map(copy).collect();
@@ -298,6 +303,7 @@ impl TopicHandle {
         let expires_at = value.expires_at;
         let draft = Draft::entry(tag, &value.key, value.value.as_ref(), clock, expires_at);
         let draft = draft.holding(own.event.files().first());
+        let draft = draft.erasing(value.erasure);
         self.publish(draft.marked_like(&value)).await.map(drop)
     }
 
@@ -346,7 +352,7 @@ impl TopicHandle {
             let tag = self.keys.tag();
             let value = entry.value.as_ref();
             let draft = Draft::entry(tag, &entry.key, value, clock, expires_at);
-            let draft = draft.holding(event.files().first());
+            let draft = draft.holding(event.files().first()).erasing(entry.erasure);
             self.publish(draft.marked_like(&entry)).await?;
         }
         Ok(members)

@@ -291,7 +291,8 @@ impl TopicHandle {
         let tag = self.keys.tag();
         let draft = match earlier.filter(|it| it.is_live(self.ports.clock.now().unix)) {
             Some(it) => Draft::entry(tag, &it.key, it.value.as_ref(), clock, it.expires_at)
-                .holding(file.as_ref()),
+                .holding(file.as_ref())
+                .erasing(it.erasure),
             None => Draft::entry(tag, &winner.key, None, clock, None),
         };
         draft.copied(!is_vouched).repairing(true)

@@ -1,8 +1,8 @@
 //! The keys in a topic's key-value store under which kukuri keeps facts about the topic itself.
 //!
 //! They hold the spelling of its name, its title and description, a proposal for a mailbox, its timer for disappearing
-//! messages, and the links between two topics if the owner has replaced one by the other after a theft. Lists of
-//! entries and the events for subscribers leave them out, and no caller may write one.
+//! messages, which devices can erase values, and the links between two topics if the owner has replaced one by the
+//! other after a theft. Lists of entries and the events for subscribers leave them out, and no caller may write one.
 
 use kukuri_domain::{
     EntryKey,

@@ -4,8 +4,12 @@
 //! what a caller may write. The engine signs a write (`engine::entries`). When members write the same key, the store
 //! decides which write wins, and this module must never decide that itself.
 
+use std::collections::BTreeSet;
+
 use data_encoding::BASE64;
-use kukuri_domain::{Attachment, EntryKey, EntryValue, TopicId, TopicRef};
+use kukuri_domain::{
+    Attachment, EntryKey, EntryValue, EventId, TopicId, TopicRef, UnixMs, entry::Entry,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -160,6 +164,14 @@ pub(crate) fn check_count(writes: usize) -> Result<(), Failure> {
         return Err(PostProblem::TooManyWrites { writes, limit }.into());
     }
     Ok(())
+}
+
+/// Finds those of a key's writes that one of them [hides](Entry::hides).
+fn find_hidden(writes: &[StoredEntry], now: UnixMs) -> BTreeSet<EventId> {
+    let writes = Vec::from_iter(writes.iter().filter_map(|write| write.event.entry()));
+    let is_hidden = |write: &&Entry<'_>| writes.iter().any(|it| it.hides(write.rank, now));
+    let hidden = writes.iter().filter(is_hidden);
+    hidden.map(|write| write.rank.id).collect()
 }
 
 impl Running {
@@ -332,12 +344,18 @@ impl Local {
         let topic = stored.find_readable(topic).await?.id;
         let limit = limit.clamp(1, PAGE_ENTRIES_MAX);
         let writes = stored.store.entry_writes(topic, key, limit).await?;
+        // What waits to be erased is hidden already, unless it was spared because a thief may have deleted it.
+        let mut hidden = find_hidden(&writes, stored.now());
+        let ids = hidden.iter().copied().collect();
+        let spared = stored.store.list_spared(topic, ids).await?;
+        hidden.retain(|id| !spared.contains(id));
         // The store returns the current write first. All that follow have been replaced.
         let mut writes = writes.into_iter();
         let current = writes.next();
         let current = current.and_then(|write| EntryView::counting(write, stored.now()));
         let mut history = Vec::from_iter(current);
-        history.extend(writes.filter_map(EntryView::lost));
+        let shown = writes.filter(|write| !hidden.contains(&write.event.id()));
+        history.extend(shown.filter_map(EntryView::lost));
         self.complete_entries(topic, &mut history).await?;
         Ok(history)
     }

@@ -1,4 +1,5 @@
-//! Erases deleted and expired messages from this device's disk, with their files, and replaced drafts (ADR 0100).
+//! Erases deleted and expired messages and values from this device's disk, with their files, and replaced drafts (ADR
+//! 0100). Values go by the same steps as deleted messages (ADR 0119).
 //!
 //! **Erasing cannot be undone, so it waits until neither a wrong clock nor a thief can be the cause.**
 //!

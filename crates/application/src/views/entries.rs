@@ -80,15 +80,21 @@ pub struct EntryView {
 }
 
 impl EntryView {
-    /// The view of a key's current write, as of `now`. `None` if the event is not a write.
+    /// The view of a key's current write, as of `now`. `None` if the event is not a write. An expired value that waits to
+    /// be erased looks like the deletion that follows it.
     pub fn counting(stored: StoredEntry, now: UnixMs) -> Option<Self> {
-        let is_live = stored.event.entry()?.is_live(now);
-        let outcome = if is_live {
+        let entry = stored.event.entry()?;
+        let is_hidden = entry.hides(entry.rank, now);
+        let outcome = if entry.is_live(now) {
             Outcome::Won
         } else {
             Outcome::Deleted
         };
-        Self::of(stored, outcome)
+        let mut view = Self::of(stored, outcome)?;
+        if is_hidden {
+            (view.value, view.value_base64, view.file) = (None, None, None);
+        }
+        Some(view)
     }
 
     /// The view of a write that another has replaced. `None` if the event is not a write.

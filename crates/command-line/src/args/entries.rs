@@ -431,11 +431,10 @@ const PUT_EXAMPLES: AfterHelp = AfterHelp(&[
          ノードから取得するので、誰かが受け取るまでノードを動かしておく。",
     ),
     Text(
-        "--ttl keeps no secret. Every member who got a value can still read it with 'history', and a new member\n\
-         gets it until 30 days after it was written. After that it goes once it has expired, and your node has\n\
-         met a member.",
-        "--ttl では秘密を守れない。値を受け取ったメンバーは、期限の後も history で読める。新しいメンバーにも、\n\
-         書き込みから 30 日間は届く。それを過ぎた値は、期限が切れ、自分のノードがメンバーとつながると届かなくなる。",
+        "An expired value is erased from the members' disks, and newcomers cannot read it. In a public topic, or\n\
+         beside a device on 0.5.0, that takes until 30 days after it was written.",
+        "期限が切れた値はメンバーのディスクから消去され、新しいメンバーも読めない。公開トピックや、0.5.0 の\n\
+         デバイスがあるトピックでは、書き込みの 30 日後になる。",
     ),
     Examples(&[
         "kukuri topic join lobby",
@@ -496,9 +495,11 @@ const DELETE_EXAMPLES: AfterHelp = AfterHelp(&[
          --prefix は、当てはまるキーがなくても成功する。",
     ),
     Text(
-        "Every member who got the value can still read it with 'history', and a new member gets it until 30\n\
-         days after it was written.",
-        "値を受け取ったメンバーは、削除の後も history で読める。新しいメンバーにも、書き込みから 30 日間は届く。",
+        "Your own earlier values of the key are erased for everybody, and cannot be read back. In a public topic,\n\
+         or beside a device on 0.5.0, that takes until 30 days after they were written. Other members' values\n\
+         stay in the history.",
+        "このキーに自分が書いた以前の値は全員のもとから消去され、読み出せなくなる。公開トピックや、0.5.0 の\n\
+         デバイスがあるトピックでは、書き込みの 30 日後になる。ほかのメンバーの値は履歴に残る。",
     ),
     Examples(&[
         "kukuri topic join lobby",
@@ -526,8 +527,10 @@ const WATCH_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const HISTORY_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "kukuri keeps all writes for at least 30 days. To read one back: kukuri kv get TOPIC KEY --revision REVISION",
-        "kukuri はすべての書き込みを少なくとも 30 日間残す。読み出すには: kukuri kv get TOPIC KEY --revision REVISION",
+        "A write stays for at least 30 days, unless it has expired or its writer has deleted the key.\n\
+         To read one back: kukuri kv get TOPIC KEY --revision REVISION",
+        "書き込みは少なくとも 30 日間残る。ただし、期限が切れた値と、書いた本人がキーを削除した値は消える。\n\
+         読み出すには: kukuri kv get TOPIC KEY --revision REVISION",
     ),
     Examples(&[
         "kukuri topic join lobby",

@@ -4,9 +4,9 @@
 //! never take for a write what another program could read otherwise: one key, one clock that
 //! agrees with the event's time, one form of content.
 
-use super::{AuthorId, Draft, EXPIRATION_TAG, EventOrder, TopicTag, expiration};
+use super::{AuthorId, Draft, EXPIRATION_TAG, EventOrder, TOPIC_TAG, TopicTag, expiration};
 use crate::{
-    entry::{CLOCK_TAG, ENTRY_KIND, Entry, EntryKey, EntryRank, EntryValue, Hlc},
+    entry::{CLOCK_TAG, ENTRY_KIND, Entry, EntryKey, EntryRank, EntryValue, Erasure, Hlc},
     time::UnixMs,
 };
 
@@ -27,6 +27,12 @@ const COPIED_TAG: &str = "copied";
 
 /// Tag, without a value, of a write that brings back an earlier one.
 const REPAIR_TAG: &str = "repair";
+
+/// Tag of a deletion or an expiring value that asks the members to erase.
+const ERASES_TAG: &str = "erases";
+
+/// The value of that tag for [`Erasure::AtOnce`]. With any other, or none, it means [`Erasure::Later`].
+const AT_ONCE: &str = "now";
 
 impl Draft {
     /// A write to an entry (kind 30078): a value, or `None` to delete the key. With `expires_at`
@@ -74,6 +80,16 @@ impl Draft {
         self
     }
 
+    /// Lets this deletion or expiring value ask for an erasure; see [`Entry::erases`].
+    #[must_use]
+    pub fn erasing(mut self, erasure: Option<Erasure>) -> Self {
+        self.tags.extend(erasure.map(|erasure| match erasure {
+            Erasure::Later => vec![ERASES_TAG.to_owned()],
+            Erasure::AtOnce => vec![ERASES_TAG.to_owned(), AT_ONCE.to_owned()],
+        }));
+        self
+    }
+
     /// Gives this write the marks of the one from which a node derives it.
     #[must_use]
     pub fn marked_like(self, source: &Entry<'_>) -> Self {
@@ -97,6 +113,14 @@ pub(super) fn read(event: &nostr::event::Event, order: EventOrder) -> Option<Ent
     };
     // Older programs ignore these marks, so no form of one may decide whether the event is a write.
     let has_mark = |name| event.tags.iter().any(|tag| tag.as_slice()[0] == name);
+    let expires_at = expiration(event);
+    // A lasting value erases nothing, and neither does the deletion that follows an expiry.
+    let may_erase = value.is_some() == expires_at.is_some();
+    let erasure = match only(event, ERASES_TAG).flatten().filter(|_| may_erase) {
+        // In a public topic, anybody could part the sets of older and newer programs with it.
+        Some([_, when]) if when == AT_ONCE && !has_mark(TOPIC_TAG) => Some(Erasure::AtOnce),
+        tag => tag.map(|_| Erasure::Later),
+    };
     Some(Entry {
         // Under what is no key nothing is written.
         key: EntryKey::new(key).ok()?,
@@ -106,9 +130,10 @@ pub(super) fn read(event: &nostr::event::Event, order: EventOrder) -> Option<Ent
             id: order.id,
         },
         value,
-        expires_at: expiration(event),
+        expires_at,
         is_copy: has_mark(COPIED_TAG),
         is_repair: has_mark(REPAIR_TAG),
+        erasure,
     })
 }
 

@@ -3,9 +3,10 @@
 //! Owns the rules. The set at a cut time T is a function of signed events and of T alone: an event
 //! belongs to it if it was written before T and has not ended by T. What ends an event is its own
 //! expiration (NIP-40), a deletion by its author (NIP-09), or a greater event in its slot: at once
-//! a later profile, page or label, 30 days after it was written a greater write to the same key. A statement about
-//! the members of a private topic never ends. Must never ask when something arrived, nor what one
-//! node can hold.
+//! a later profile, page or label, 30 days after it was written a greater write to the same key. A
+//! write that has lost ends sooner if its author has it [erased](crate::entry::Entry::erases_at). A
+//! statement about the members of a private topic never ends. Must never ask when something arrived,
+//! nor what one node can hold.
 //!
 //! Two members that gave each other what the set lacks have the same set, because whatever ends
 //! an event stays itself: a deletion never ends, and the greatest event of a slot never does. So
@@ -90,6 +91,14 @@ impl Member {
     pub fn lose(&mut self, this: EntryRank, greater: EntryRank) {
         self.surpass(greater.clock.at());
         self.end(lost_until(this, greater));
+    }
+
+    /// Records that a write erases this one, which has lost. `at` is that write's
+    /// [`erases_at`](crate::entry::Entry::erases_at). It stays until the next greater write belongs to the set.
+    pub fn erase(&mut self, at: Option<UnixMs>) {
+        if let (Some(at), Standing::Surpassed(by)) = (at, self.standing) {
+            self.end(at.max(UnixMs(by.0.saturating_add(1))));
+        }
     }
 
     /// By when a member may do without it: what was written before its horizon, and what was

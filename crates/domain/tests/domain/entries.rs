@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use kukuri_domain::{
     AuthorId, EntryKey, EntryValue, EventId, Hlc, SignedEvent, TopicName, UnixMs,
-    entry::{ENTRY_KIND, EntryKeyError, EntryRank, LOST_KEPT_MS, ValueError},
+    entry::{ENTRY_KIND, EntryKeyError, EntryRank, Erasure, LOST_KEPT_MS, ValueError},
     event::{
-        AdmissionError, Draft, Meaning, admit,
+        AdmissionError, Draft, Meaning, TopicTag, admit,
         membership::{Member, Standing},
     },
     limits::{ENTRY_KEY_BYTES_MAX, ENTRY_VALUE_BYTES_MAX, EVENT_BYTES_MAX, EVENT_FUTURE_MS_MAX},
@@ -46,6 +46,31 @@ fn write(key_text: &str, value: Option<&[u8]>, at: Hlc) -> SignedEvent {
 }
 
 // --- the form ---
+
+#[rstest]
+#[case::a_deletion(true, false, false, Some(Erasure::AtOnce))]
+#[case::an_expiring_value(true, true, true, Some(Erasure::AtOnce))]
+#[case::a_lasting_value(true, true, false, None)]
+#[case::the_deletion_after_an_expiry(true, false, true, None)]
+#[case::in_a_public_topic(false, false, false, Some(Erasure::Later))]
+fn only_some_writes_can_erase_at_once(
+    #[case] is_private: bool,
+    #[case] has_value: bool,
+    #[case] expires: bool,
+    #[case] expected: Option<Erasure>,
+) {
+    let name = topic();
+    let topic = if is_private {
+        TopicTag::Private(kukuri_domain::topic::GroupId([7; 32]))
+    } else {
+        TopicTag::Public(&name)
+    };
+    let value = has_value.then(|| EntryValue::Text("v".into()));
+    let end = expires.then_some(UnixMs(AT + 1_000));
+    let draft = Draft::entry(topic, &key("k"), value.as_ref(), clock(AT, 0), end);
+    let event = sign(draft.erasing(Some(Erasure::AtOnce)));
+    assert_eq!(event.entry().expect("a write").erasure, expected);
+}
 
 #[rstest]
 #[case::a_text("config/colour", Some(&b"indigo"[..]), false)]

@@ -10,7 +10,10 @@ use kukuri_domain::{
 };
 use rusqlite::{Connection, Row, params};
 
-use super::membership::{optional_time, standing, time};
+use super::{
+    erased_values,
+    membership::{optional_time, standing, time},
+};
 use crate::{convert::to_column, sql};
 
 /// A write as the tables record it.
@@ -56,13 +59,16 @@ pub(super) const QUERIES: &[&str] = &[BEFORE, AFTER, FORGET];
 /// The row of a write.
 macro_rules! position {
     ($topic:expr, $write:expr) => {
+        position!($topic, $write.key, $write.rank)
+    };
+    ($topic:expr, $key:expr, $rank:expr) => {
         params![
             $topic.0,
-            $write.key.as_str().as_bytes(),
-            to_column($write.rank.clock.ms),
-            $write.rank.clock.counter,
-            $write.rank.author.0,
-            $write.rank.id.0,
+            $key.as_str().as_bytes(),
+            to_column($rank.clock.ms),
+            $rank.clock.counter,
+            $rank.author.0,
+            $rank.id.0,
         ]
     };
 }
@@ -86,11 +92,13 @@ pub(super) fn record(
     let mut lost = Vec::new();
     let mut greatest = Vec::new();
     for new in written {
-        if let Some((rank, member)) = sql::first(conn, BEFORE, position!(topic, new), before)? {
+        if let Some((rank, member)) =
+            sql::first(conn, BEFORE, position!(topic, new), ranked_member)?
+        {
             let by = new.rank;
             lost.push(Lost { rank, by, member });
         }
-        match sql::first(conn, AFTER, position!(topic, new), rank)? {
+        match after(conn, topic, &new.key, new.rank)? {
             Some(by) => lost.push(Lost {
                 rank: new.rank,
                 by,
@@ -135,23 +143,23 @@ fn keep(conn: &Connection, topic: TopicId, greatest: &[&Written]) -> rusqlite::R
     Ok(())
 }
 
-/// The writes next to one in rank.
-pub(super) struct Neighbours {
-    /// The next lower one, and what its event is to the set.
-    pub(super) before: Option<(EntryRank, Option<Member>)>,
-    /// The next greater one; `None` if this one counts.
-    pub(super) after: Option<EntryRank>,
-}
-
-pub(super) fn neighbours(
+/// The next lower write to the same key.
+pub(super) fn before(
     conn: &Connection,
     topic: TopicId,
     entry: &Entry<'_>,
-) -> rusqlite::Result<Neighbours> {
-    Ok(Neighbours {
-        before: sql::first(conn, BEFORE, position!(topic, entry), before)?,
-        after: sql::first(conn, AFTER, position!(topic, entry), rank)?,
-    })
+) -> rusqlite::Result<Option<EntryRank>> {
+    sql::first(conn, BEFORE, position!(topic, entry), rank)
+}
+
+/// The next greater write to the same key; `None` if this one counts.
+pub(super) fn after(
+    conn: &Connection,
+    topic: TopicId,
+    key: &EntryKey,
+    write: EntryRank,
+) -> rusqlite::Result<Option<EntryRank>> {
+    sql::first(conn, AFTER, position!(topic, key, write), rank)
 }
 
 const FORGET_GREATEST: &str = "DELETE FROM entries WHERE topic = ?1 AND key = ?2";
@@ -176,7 +184,7 @@ pub(super) fn set_greatest(
 /// A write goes: one that lost, or one that is taken out.
 pub(super) fn forget(conn: &Connection, topic: TopicId, entry: &Entry<'_>) -> rusqlite::Result<()> {
     sql::execute(conn, FORGET, position!(topic, entry))?;
-    Ok(())
+    erased_values::forget(conn, topic, entry)
 }
 
 /// The position in its topic of the event of a write: its clock agrees with its time.
@@ -189,7 +197,7 @@ pub(super) fn order(rank: EntryRank) -> EventOrder {
 }
 
 /// The one before, and what its event is to the set, if that is stored.
-fn before(row: &Row<'_>) -> rusqlite::Result<(EntryRank, Option<Member>)> {
+fn ranked_member(row: &Row<'_>) -> rusqlite::Result<(EntryRank, Option<Member>)> {
     let rank = rank(row)?;
     let is_keyed: Option<bool> = row.get(4)?;
     let replaced_at = optional_time(row, 5)?;
@@ -203,7 +211,7 @@ fn before(row: &Row<'_>) -> rusqlite::Result<(EntryRank, Option<Member>)> {
 }
 
 /// The rank in the first four columns.
-fn rank(row: &Row<'_>) -> rusqlite::Result<EntryRank> {
+pub(super) fn rank(row: &Row<'_>) -> rusqlite::Result<EntryRank> {
     Ok(EntryRank {
         clock: Hlc {
             ms: time(row, 0)?.0,

@@ -35,6 +35,7 @@ const TABLES: &[&str] = &[
     "deletions",
     "edits",
     "entries",
+    "entry_erasures",
     "entry_writes",
     "erase_queue",
     "file_uses",

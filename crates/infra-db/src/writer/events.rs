@@ -11,7 +11,7 @@ use kukuri_ports::{Commit, is_long_expired};
 use rusqlite::{Connection, params};
 
 use super::{
-    Write, aside, erasing, file_uses, late, marks,
+    Write, aside, erased_values, erasing, file_uses, late, marks,
     membership::{self, Change, Fresh},
     reading::{self, Total},
     sizes,
@@ -74,8 +74,14 @@ pub(super) fn insert(
         .map(|c| (c.topic, c.event.author(), c.received_at));
     first_seen::record(conn, authors)?;
     let members = fresh.iter().map(|c| Fresh::of_verified(c.topic, c.event));
-    let changes = membership::record(conn, &members.collect::<Vec<_>>())?;
+    let mut changes = membership::record(conn, &members.collect::<Vec<_>>())?;
     erasing::queue_deleted(conn, &fresh, &changes)?;
+    for new in &fresh {
+        if let Some(write) = new.event.entry() {
+            let ended = erased_values::record(conn, new.topic, &write, new.received_at, new.is_own);
+            changes.extend(ended?);
+        }
+    }
     sizes::record_current(conn, &changes)?;
     // Of a peer's events, none behind the horizon is taken.
     for new in fresh.iter().filter(|c| c.is_promised) {

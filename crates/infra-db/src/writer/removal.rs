@@ -219,6 +219,9 @@ impl Removal<'_> {
 
     fn forget_content(&self) -> rusqlite::Result<()> {
         self.unindex()?;
+        for entry in self.events.iter().filter_map(SignedEvent::entry) {
+            entries::forget(self.conn, self.topic, &entry)?;
+        }
         self.of_topic(FORGET_REACTIONS, &self.ids)?;
         self.of_topic(FORGET_EDITS, &self.ids)?;
         self.of_topic(FORGET_FILE_USES, &self.ids)?;
@@ -262,9 +265,7 @@ impl Removal<'_> {
             let (created_at, ms, id) = position_of(event.order());
             let topic = self.topic.0;
             let author = event.author().0;
-            if let Some(entry) = event.entry() {
-                entries::forget(self.conn, self.topic, &entry)?;
-            } else if let Some(slot) = event.slot() {
+            if let Some(slot) = event.slot() {
                 let values = params![topic, author, slot, created_at, ms, id];
                 self.run(FORGET_SLOT, values)?;
             } else if let Meaning::Deletion { targets } = event.meaning() {

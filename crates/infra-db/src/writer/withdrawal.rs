@@ -5,20 +5,19 @@
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
-use kukuri_domain::{
-    EntryKey, EventId, SignedEvent, TopicId, UnixMs,
-    event::membership::{Member, Standing},
-};
+use kukuri_domain::{EntryKey, SignedEvent, TopicId, UnixMs};
 use rusqlite::{Connection, Row, params};
 
 use super::{
-    entries::{self, Neighbours, Written},
+    entries::{self, Written},
+    erased_values,
     membership::{self, Change},
     reading::Total,
     removal, sizes,
 };
 use crate::{
     convert::{EVENT, EVENT_COLUMNS, signed_event, to_column},
+    erasing,
     kinds::kinds,
     sql,
 };
@@ -126,54 +125,34 @@ pub(super) fn take_out(
     event: &SignedEvent,
     changes: &mut Vec<Change>,
 ) -> rusqlite::Result<bool> {
-    let entry = event.entry();
-    let neighbours = match &entry {
-        Some(entry) => Some(entries::neighbours(conn, topic, entry)?),
-        None => None,
-    };
     if let Some(was) = membership::stored(conn, topic, event.order())? {
         let mut member = was;
         member.end(UnixMs(0));
         let was = Some(was);
         changes.push(Change { topic, member, was });
     }
-    let (Some(entry), Some(neighbours)) = (entry, neighbours) else {
+    let Some(entry) = event.entry() else {
         return Ok(true);
     };
-    let counted = neighbours.after.is_none();
+    let key = &entry.key;
+    let counted = entries::after(conn, topic, key, entry.rank)?.is_none();
+    let before = entries::before(conn, topic, &entry)?;
     entries::forget(conn, topic, &entry)?;
-    changes.extend(restore(conn, topic, &entry.key, neighbours)?);
-    Ok(counted)
-}
-
-/// The write before one that goes takes its place, or loses to the one after it instead.
-fn restore(
-    conn: &Connection,
-    topic: TopicId,
-    key: &EntryKey,
-    Neighbours { before, after }: Neighbours,
-) -> rusqlite::Result<Option<Change>> {
-    if after.is_none() {
-        let before = before.as_ref().map(|(rank, _)| rank.id);
-        let event = before.map(|id: EventId| sql::first(conn, EVENT, [id.0], signed_event));
+    if counted {
+        let event = before.map(|rank| sql::first(conn, EVENT, [rank.id.0], signed_event));
         let event = event.transpose()?.flatten();
         let written = event.as_ref().and_then(|event| event.entry());
         entries::set_greatest(conn, topic, key, written.map(Written::from))?;
     }
-    let Some((rank, Some(was))) = before else {
-        return Ok(None);
-    };
-    let mut member = Member {
-        standing: Standing::Greatest,
-        until: None,
-        ..was
-    };
-    if let Some(by) = after {
-        member.lose(rank, by);
+    // The write before it takes its place, or loses to the one after it instead. What it has erased stays after all.
+    let erased = erased_values::list_newly_erased(conn, topic, &entry)?;
+    for rank in before.into_iter().chain(erased) {
+        let judged = erased_values::judge(conn, topic, key, rank)?;
+        if judged.erased_from.is_none() {
+            erasing::dequeue(conn, topic, rank.id)?;
+        }
+        sizes::record_current(conn, judged.change.as_slice())?;
+        changes.extend(judged.change);
     }
-    membership::set(conn, topic, member)?;
-    let was = Some(was);
-    let change = Change { topic, member, was };
-    sizes::record_current(conn, &[change])?;
-    Ok(Some(change))
+    Ok(counted)
 }

@@ -2,7 +2,7 @@
 //! when that does not work.
 //!
 //! `fixtures/schema-N.db` was made by the program whose schema was N, with the same content in
-//! each; those of schemas 12 to 21 are the one before after that migration. To add a schema, check
+//! each; those of schemas 12 to 22 are the one before after that migration. To add a schema, check
 //! in a file of the one before it.
 
 use std::{
@@ -34,10 +34,11 @@ const CONVERSATION: TopicId = TopicId([4; 32]);
 const EDITS: TopicId = TopicId([5; 32]);
 
 /// The newest schema, of which there is no fixture.
-const KNOWN: i64 = 22;
+const KNOWN: i64 = 23;
 
-/// Undoes schemas 22 and 21.
+/// Undoes schemas 21 to 23.
 pub(crate) const AS_IN_SCHEMA_20: &str = "
+    DROP TABLE entry_erasures;
     DROP TABLE spared_deletions;
     DROP INDEX own_events_unsent;
     ALTER TABLE own_events RENAME TO own_events_by_time;

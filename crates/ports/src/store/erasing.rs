@@ -18,10 +18,11 @@ pub const ERASED_AFTER_MS: u64 = LEFT_REMEMBERED_MS;
 /// old deletion a moment before the report of the theft.
 pub const QUEUED_MS_LEAST: u64 = 60_000;
 
-/// Erases events of the [`ERASABLE_KINDS`], so that the store's files no longer hold their words. A store erases nothing
-/// by itself: only the node knows of thefts, and of other clocks.
+/// Erases events of the [`ERASABLE_KINDS`] and writes to entries, so that the store's files no longer hold their words. A
+/// store erases nothing by itself: only the node knows of thefts, and of other clocks.
 ///
 /// A commit *queues* an event when the topic holds both it and its author's deletion, unless the deletion is the older.
+/// It queues a write that has lost when the topic holds one that [erases](kukuri_domain::entry::Entry::erases) it.
 #[async_trait]
 pub trait Erasing: Send + Sync {
     /// Erases a short batch of the events that ended at least [`ERASED_AFTER_MS`] ago. Writes nothing if there are none.
@@ -30,6 +31,8 @@ pub trait Erasing: Send + Sync {
     /// - A queued event is replaced by its [erased form](SignedEvent::erased), if it has ended in all topics that hold
     ///   it. It is never live again, and a commit to these topics does not bring it back. A commit to a further topic
     ///   does, because that topic's sync set needs it.
+    /// - A queued write is then no write to its key any more. If it was queued over ten minutes before its end, it must
+    ///   have ended by `agreed_now` too.
     ///
     /// # Errors
     /// [`StoreError`]; then nothing has changed.

@@ -8,6 +8,7 @@ mod book;
 mod calls;
 mod entries;
 mod erasing;
+mod erasing_values;
 mod file_index;
 mod file_store;
 mod group_questions;

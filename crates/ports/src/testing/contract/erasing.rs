@@ -19,12 +19,12 @@ use crate::{
     QUEUED_MS_LEAST, TopicBook, testing::clock::ManualClock,
 };
 
-const HOUR_MS: u64 = 3_600_000;
+pub(super) const HOUR_MS: u64 = 3_600_000;
 const YEAR_MS: u64 = 365 * 24 * HOUR_MS;
 
 /// What a store has of an event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Left {
+pub(super) enum Left {
     Whole,
     Row,
     Nothing,
@@ -64,6 +64,7 @@ where
     a_move_aside_loses_only_what_was_erased(&*store, &*book, &clock).await;
     let (store, _book, _) = fresh().await;
     only_replaced_writes_under_the_prefix_go(&*store).await;
+    super::erasing_values::check(fresh).await;
 }
 
 /// The private topic.
@@ -71,7 +72,7 @@ fn home() -> TopicId {
     founded(9, BASE).0.local_id()
 }
 
-fn after(ms: u64) -> UnixMs {
+pub(super) fn after(ms: u64) -> UnixMs {
     UnixMs(BASE.0 + ms)
 }
 
@@ -108,13 +109,17 @@ fn write(key: &str, ms: u64, expires_at: Option<UnixMs>) -> VerifiedEvent {
 }
 
 /// Erases all that is due so long after [`BASE`], by both clocks.
-async fn erase_after(store: &impl EventStore, clock: &ManualClock, ms: u64) {
+pub(super) async fn erase_after(store: &impl EventStore, clock: &ManualClock, ms: u64) {
     clock.set(after(ms));
     let erase = async || store.erase_ended(Some(after(ms))).await.expect("erased");
     while !erase().await.topics.is_empty() {}
 }
 
-async fn left(store: &impl EventStore, topic: TopicId, events: &[VerifiedEvent]) -> Vec<Left> {
+pub(super) async fn left(
+    store: &impl EventStore,
+    topic: TopicId,
+    events: &[VerifiedEvent],
+) -> Vec<Left> {
     let stored = store.get(topic, ids(events)).await.expect("read");
     let left = |event: &VerifiedEvent| match stored.iter().find(|it| it.event.id() == event.id()) {
         None => Nothing,

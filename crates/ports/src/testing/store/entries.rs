@@ -225,6 +225,7 @@ impl Topic {
         let gone = self.rows.extract_if(.., |_, row| is_meant(row));
         let mut gone: Vec<Row> = gone.map(|(_, row)| row).collect();
         self.reindex();
+        self.dequeue_writes();
         gone.sort_by_key(|row| Reverse(rank(row)));
         let mut keys = BTreeSet::new();
         let withdrawn = gone.into_iter().map(|row| {

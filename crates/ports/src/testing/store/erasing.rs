@@ -5,7 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use async_trait::async_trait;
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, SignedEvent, TopicId, UnixMs, VerifiedEvent,
+    entry::{ENTRY_KIND, Entry},
     event::{EDIT_KIND, ERASABLE_KINDS, Meaning, is_post},
+    limits::EVENT_FUTURE_MS_MAX,
     mailbox::SmallCopy,
 };
 
@@ -21,6 +23,7 @@ pub(super) struct Queued {
     ended_at: UnixMs,
     queued_at: UnixMs,
     is_own: bool,
+    is_write: bool,
 }
 
 #[async_trait]
@@ -36,7 +39,7 @@ impl Erasing for MemoryStore {
             topic.erase_aside(erasable_until(now), until);
         }
         let (expired, deleted) =
-            self.read_all(|state| (state.select(has_expired), state.list_deleted(now)))?;
+            self.read_all(|state| (state.select(has_expired), state.list_deleted(now, until)))?;
         if expired.is_empty() && deleted.is_empty() {
             return Ok(Erased::default());
         }
@@ -120,7 +123,7 @@ impl MemoryStore {
             state.select(|row| row.alone.until.is_some() && row.event.is_message_part());
         let ids = BTreeSet::from_iter(ending.iter().map(|order| order.id));
         ending.extend(state.select(|row| post_of(&row.event).is_some_and(|id| ids.contains(&id))));
-        let deleted = state.list_deleted(UnixMs(u64::MAX));
+        let deleted = state.list_deleted(UnixMs(u64::MAX), None);
         let files = state.erase(&ending, &deleted).files;
         for record in state.list_unused_files() {
             if files.iter().any(|key| key.file == record.key.file) {
@@ -187,11 +190,13 @@ impl State {
         meant.map(|row| row.event.order()).collect()
     }
 
-    fn list_deleted(&self, now: UnixMs) -> Vec<EventId> {
+    fn list_deleted(&self, now: UnixMs, agreed_until: Option<UnixMs>) -> Vec<EventId> {
         let until = erasable_until(now);
         let is_due = |queued: &Queued| {
             let waited = now.0.checked_sub(queued.queued_at.0);
-            queued.ended_at <= until && waited.is_none_or(|ms| ms >= QUEUED_MS_LEAST)
+            let had_ended = queued.ended_at.0 <= queued.queued_at.0 + EVENT_FUTURE_MS_MAX;
+            let is_certain = !queued.is_write || had_ended || Some(queued.ended_at) <= agreed_until;
+            is_certain && queued.ended_at <= until && waited.is_none_or(|ms| ms >= QUEUED_MS_LEAST)
         };
         let has_ended_in_all = |id: &EventId| {
             let mut members = self
@@ -221,9 +226,16 @@ impl State {
                 };
                 erased.add_deleted(*id, &row.event);
                 row.deleted_at = topic.member(&row).until;
+                let is_write = row.event.kind() == ENTRY_KIND;
+                if is_write {
+                    row.alone = topic.member(&row);
+                }
                 row.files.clear();
                 row.rewrite(row.event.erased());
                 topic.rows.insert(row.event.order(), row);
+                if is_write {
+                    topic.reindex();
+                }
             }
         }
         erased
@@ -239,7 +251,44 @@ impl Topic {
             for target in targets {
                 self.enqueue(target, new.author(), now, is_own);
             }
+        } else if let Some(write) = new.entry() {
+            self.queue_writes(&write, now, is_own);
         }
+    }
+
+    /// Queues the writes to the key of a new one that have lost and are erased. A spared one stays.
+    fn queue_writes(&mut self, new: &Entry<'_>, now: UnixMs, is_own: bool) {
+        for id in self.index.writes_to(&new.key) {
+            if let Some(ended_at) = self.erased_from(id)
+                && !self.spared_deletions.contains(&id)
+                && let Some(write) = self.row(&id).and_then(|row| row.event.entry())
+            {
+                let earlier = self.queue.get(&id);
+                let queued = Queued {
+                    author: write.rank.author,
+                    ended_at,
+                    queued_at: earlier.map_or(now, |it| it.queued_at),
+                    is_own: (is_own && new.erases(write.rank))
+                        || earlier.is_some_and(|it| it.is_own),
+                    is_write: true,
+                };
+                self.queue.insert(id, queued);
+            }
+        }
+    }
+
+    /// When a write leaves the sync set, if it is to be erased then.
+    fn erased_from(&self, id: EventId) -> Option<UnixMs> {
+        let row = self.row(&id)?;
+        let erasers = self.index.erasers_of(&row.event.entry()?);
+        self.member(row).until.filter(|_| !erasers.is_empty())
+    }
+
+    /// Takes the writes out of the queue whose deletion is gone.
+    pub(super) fn dequeue_writes(&mut self) {
+        let mut queue = std::mem::take(&mut self.queue);
+        queue.retain(|id, queued| !queued.is_write || self.erased_from(*id).is_some());
+        self.queue = queue;
     }
 
     fn enqueue(&mut self, id: EventId, author: AuthorId, now: UnixMs, is_own: bool) {
@@ -258,6 +307,7 @@ impl Topic {
                 ended_at,
                 queued_at: earlier.map_or(now, |it| it.queued_at),
                 is_own: is_own || earlier.is_some_and(|it| it.is_own),
+                is_write: false,
             };
             self.queue.insert(id, queued);
             self.spared_deletions.remove(&id);

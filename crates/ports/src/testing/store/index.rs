@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use kukuri_domain::{
     AuthorId, EntryKey, EventId, EventOrder, SignedEvent, UnixMs,
-    entry::EntryRank,
+    entry::{Entry, EntryRank},
     event::{
         Meaning,
         membership::{Member, deleted_at, is_deletable, replaces},
@@ -24,6 +24,8 @@ pub(super) struct Index {
     deletions: BTreeMap<(AuthorId, EventId), Vec<UnixMs>>,
     /// The writes to each key.
     writes: BTreeMap<EntryKey, Vec<EntryRank>>,
+    /// Those of them that ask for an erasure.
+    erasers: BTreeMap<EntryKey, Vec<SignedEvent>>,
     /// The events in each slot of an author.
     slots: BTreeMap<(AuthorId, String), Vec<EventOrder>>,
     /// The sync set, and the time at which it was last read.
@@ -49,6 +51,10 @@ impl Index {
     fn record(&mut self, event: &SignedEvent) -> bool {
         let author = event.author();
         if let Some(entry) = event.entry() {
+            if entry.erasure.is_some() {
+                let erasers = self.erasers.entry(entry.key.clone()).or_default();
+                erasers.push(event.clone());
+            }
             let writes = self.writes.entry(entry.key).or_default();
             writes.push(entry.rank);
             writes.len() > 1
@@ -80,6 +86,18 @@ impl Index {
         under.flat_map(|(_, writes)| writes.iter().map(|rank| rank.id))
     }
 
+    /// The ids of the writes to a key.
+    pub(super) fn writes_to(&self, key: &EntryKey) -> Vec<EventId> {
+        Vec::from_iter(self.writes[key].iter().map(|rank| rank.id))
+    }
+
+    /// The writes that erase this one.
+    pub(super) fn erasers_of(&self, write: &Entry<'_>) -> Vec<Entry<'_>> {
+        let all = self.erasers.get(&write.key).into_iter().flatten();
+        let all = all.filter_map(SignedEvent::entry);
+        all.filter(|eraser| eraser.erases(write.rank)).collect()
+    }
+
     pub(super) fn member(&self, row: &Row) -> Member {
         let event = &row.event;
         let mut member = row.alone;
@@ -95,6 +113,9 @@ impl Index {
                 if *other > entry.rank {
                     member.lose(entry.rank, *other);
                 }
+            }
+            for eraser in self.erasers_of(&entry) {
+                member.erase(eraser.erases_at());
             }
         } else if let Some(slot) = event.slot() {
             for other in &self.slots[&(event.author(), slot)] {

@@ -1,6 +1,6 @@
-//! Tests of the key-value store in a private topic: bursts of writes, and values that expire.
+//! Tests of the key-value store in a private topic: bursts of writes, and values that expire or are deleted.
 
-use kukuri_domain::{EntryKey, EntryValue, Hlc};
+use kukuri_domain::{EntryKey, EntryValue, Hlc, entry::Erasure};
 
 use super::*;
 use crate::engine::comparison::Comparison;
@@ -115,13 +115,10 @@ async fn an_expired_value_is_deleted_and_a_later_newcomer_never_gets_it() {
     assert!(deletion.value.is_none() && deletion.expires_at.is_some());
 
     let c = finding(&hub, 3, &[1]);
-    for node in [&a, &b, &c] {
-        node.clock.set_ahead_ms(40 * 24 * HOUR_MS as i64);
-    }
     let ticket = invite(&at_a, true).await;
     let at_c = c.engine.accept(ticket).await.expect("is recorded");
     sleep(Duration::from_secs(120)).await;
-    assert_eq!(history(&c, &at_c).await, [""]);
+    assert_eq!(history(&c, &at_c).await, ["", "older"]);
     let compared = at_c.compare_with(a.id).await.expect("compares");
     assert_eq!(compared, Comparison::Equal);
 }
@@ -169,4 +166,46 @@ async fn a_sync_deletes_at_once_and_waits_for_the_member_to_have_that() {
     let compared = at_a.compare_with(b.id).await.expect("compares");
     assert_eq!(compared, Comparison::Equal);
     assert_eq!(history(&b, &at_b).await, ["", "s3cret"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_newcomer_gets_another_members_deleted_value_but_not_the_deleters_own() {
+    let hub = Hub::new();
+    let ((a, at_a), (_b, at_b)) = two(&hub).await;
+    put(&at_b, "his", None).await;
+    sleep(Duration::from_secs(5)).await;
+    put(&at_a, "s3cret", None).await;
+    assert_eq!(delete(&at_a).await, Some(Erasure::AtOnce));
+
+    let c = finding(&hub, 3, &[1]);
+    let ticket = invite(&at_a, true).await;
+    let at_c = c.engine.accept(ticket).await.expect("is recorded");
+    sleep(Duration::from_secs(120)).await;
+    assert_eq!(history(&c, &at_c).await, ["", "his"]);
+    let compared = at_c.compare_with(a.id).await.expect("compares");
+    assert_eq!(compared, Comparison::Equal);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_value_waits_for_its_30_days_while_a_device_has_not_said_that_it_knows_the_rule() {
+    let hub = Hub::new();
+    let ((a, at_a), (b, _at_b)) = two(&hub).await;
+    sleep(Duration::from_secs(5)).await;
+    let id = at_a.keys().id;
+    let said = vec![key(&format!(".kukuri/erases/{}", b.id))];
+    let said = a.store.entries_of(id, said).await.expect("reads");
+    let forgotten = a.store.withdraw(id, vec![said[0].event.clone()]).await;
+    forgotten.expect("is taken out");
+    assert_eq!(delete(&at_a).await, Some(Erasure::Later));
+
+    let lobby = a.engine.join("lobby".parse().expect("a name")).await;
+    let lobby = lobby.expect("joins");
+    assert_eq!(delete(&lobby).await, Some(Erasure::Later));
+}
+
+/// Deletes the key, and returns the erasure that the deletion asks for.
+async fn delete(topic: &TopicHandle) -> Option<Erasure> {
+    let deletion = EntryWrite::new(key("token"), None);
+    let written = topic.write_entries(vec![deletion]).await.expect("writes");
+    written[0].event.entry().expect("a write").erasure
 }

@@ -1,9 +1,9 @@
-//! Tests that a deletion which a thief may have written only hides its post, and does not erase it from the disk.
+//! Tests that a deletion which a thief may have written does not erase its post or value from the disk.
 
-use kukuri_domain::EventId;
+use kukuri_domain::{EntryKey, EntryValue, EventId};
 
 use super::{losses::STOLEN, *};
-use crate::client::FileForm;
+use crate::{client::FileForm, engine::EntryWrite};
 
 /// The time until a deleted post is erased, and some more.
 const ERASED_WITHIN: Duration = Duration::from_secs(23 * 60);
@@ -106,4 +106,35 @@ async fn an_open_request_for_a_new_key_stops_the_erasing_and_an_export_has_the_m
             .all_text()
             .contains("Deleted while a device was lost")
     );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_value_that_a_thief_deletes_comes_back_into_the_history() {
+    let laptop = Device::first().await;
+    let ken = laptop.neighbour().await;
+    laptop.invite(&ken, "family").await;
+    let backup = laptop.back_up().await;
+    let founded = ken.client.create_private(name("school")).await;
+    founded.expect("founded");
+    ken.invite(&laptop, "school").await;
+    let write = async |device: &Device, key: &str, text: Option<&str>| {
+        let value = text.map(|text| EntryValue::Text(text.to_owned().into()));
+        let write = EntryWrite::new(EntryKey::new(key).expect("a key"), value);
+        let written = device.client.write_entries(name("school"), vec![write]);
+        written.await.expect("written");
+    };
+    write(&laptop, "hers", Some("worth keeping")).await;
+    write(&ken, "his", Some("worth keeping")).await;
+    let _restored = laptop.replace(&backup).await;
+    let warns = |own: &OwnDevicesView| !own.checklist.still_in.is_empty();
+    ken.wait_for_list("Ken warns", warns).await;
+    write(&laptop, "hers", None).await;
+    write(&ken, "his", None).await;
+    sleep(ERASED_WITHIN).await;
+    for (key, values) in [("hers", &["worth keeping"][..]), ("his", &[])] {
+        let key = EntryKey::new(key).expect("a key");
+        let history = ken.client.entry_history(name("school"), key, 9).await;
+        let history = history.expect("read").into_iter();
+        assert_eq!(Vec::from_iter(history.filter_map(|it| it.value)), values);
+    }
 }
