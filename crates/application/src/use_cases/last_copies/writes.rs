@@ -16,7 +16,7 @@ use crate::{
     engine::{
         Roster,
         reserved_keys::is_reserved,
-        talks::{all_talks, unsent::unsent_in},
+        talks::{Talk, all_talks, unsent::unsent_in},
     },
     ports::{EventStore, OwnEvents, Receipt, TopicBook},
     views::UndeliveredView,
@@ -25,8 +25,32 @@ use crate::{
 /// How many bytes of the user's newest events in a topic are checked. That is about 50,000 short ones.
 const CHECKED_BYTES_MAX: usize = 32 << 20;
 
-/// Counts this device's messages, values and changes of membership in one topic that no other device has confirmed.
+/// Whether the topic has another person. That of a direct message (a *talk*) is no member until it has opened.
+pub(crate) fn has_recipient(me: AuthorId, roster: &Roster, talk: Option<&Talk>) -> bool {
+    roster.has_others(me) || talk.is_some_and(|talk| talk.person != me)
+}
+
+/// Counts what another person has yet to get from this device in one topic, with the messages that wait for a talk.
 pub(crate) async fn count_undelivered(
+    store: &dyn EventStore,
+    topic: TopicId,
+    me: AuthorId,
+    roster: &Roster,
+    talk: Option<&Talk>,
+) -> Result<u64, Failure> {
+    let mut count = 0;
+    if has_recipient(me, roster, talk) {
+        count += count_unconfirmed(store, topic, roster).await?;
+    }
+    if let Some(talk) = talk {
+        let unsent = unsent_in(store, talk).await?;
+        count += unsent.iter().filter(|it| it.post.is_some()).count() as u64;
+    }
+    Ok(count)
+}
+
+/// Counts this device's messages, values and changes of membership in one topic that no other device has confirmed.
+async fn count_unconfirmed(
     store: &dyn EventStore,
     topic: TopicId,
     roster: &Roster,
@@ -73,16 +97,8 @@ pub(crate) async fn list_undelivered(
         let read = |group| Roster::of_locked(me, endpoint, group, UnixMs(0));
         let roster = book.group(topic.id).await?.and_then(read);
         let roster = roster.unwrap_or_default();
-        // The other person of a direct message (a *talk*) is no member until it has opened.
         let talk = talks.iter().find(|talk| talk.topic == topic.id);
-        let mut count = 0;
-        if roster.has_others(me) || talk.is_some_and(|talk| talk.person != me) {
-            count += count_undelivered(store, topic.id, &roster).await?;
-        }
-        if let Some(talk) = talk {
-            let unsent = unsent_in(store, talk).await?;
-            count += unsent.iter().filter(|it| it.post.is_some()).count() as u64;
-        }
+        let count = count_undelivered(store, topic.id, me, &roster, talk).await?;
         if count > 0 {
             views.push(UndeliveredView {
                 topic: topic.name,

@@ -26,12 +26,12 @@ use tokio::time::{Instant, sleep, timeout};
 use self::deadline::Deadline;
 use crate::{
     Failure,
-    engine::{Comparison, TopicHandle, diagnosis, members},
+    engine::{Comparison, TopicHandle, diagnosis, members, talks::find_talk},
     ports::StoreError,
     use_cases::{
         context::{Running, apart},
         files::Files,
-        last_copies::writes::count_undelivered,
+        last_copies::writes::{count_undelivered, has_recipient},
     },
     views::{MissingFiles, Standing, SyncView},
 };
@@ -212,14 +212,20 @@ impl Running {
                 missing = files.count_missing(id).await?;
             }
         }
+        let store = self.stored.store.as_ref();
+        let me = self.stored.profile.author;
+        let roster = self.stored.load_roster(id).await?.unwrap_or_default();
+        let talk = find_talk(store, id).await?;
+        // The user can already write in a direct message that has yet to let this device in.
+        let is_waiting = topic
+            .group()
+            .is_some_and(|it| it.standing() == Standing::Waiting);
+        let can_write = roster.is_in || is_waiting && talk.is_some();
         let mut undelivered = 0;
-        if let Some(roster) = self.stored.load_roster(id).await?
-            && roster.is_in
-            && roster.has_others(self.stored.profile.author)
-        {
+        if can_write && has_recipient(me, &roster, talk.as_ref()) {
             undelivered = missing.files_only_here as u64;
             if !reached(Comparison::CaughtUp) {
-                undelivered += count_undelivered(self.stored.store.as_ref(), id, &roster).await?;
+                undelivered += count_undelivered(store, id, me, &roster, talk.as_ref()).await?;
             }
         }
         let dated_ahead = topic.count_dated_ahead().await?;

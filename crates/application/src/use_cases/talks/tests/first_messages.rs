@@ -78,6 +78,25 @@ async fn accept_request(person: &Person) {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_sync_counts_the_messages_of_a_talk_that_has_not_opened() {
+    async fn count_undelivered(person: &Person, talk: &str) -> u64 {
+        let views = person.client.sync(Some(name(talk).into()), 1_000).await;
+        views.expect("synced").remove(0).undelivered
+    }
+    let hub = Hub::new();
+    let (ann, bob, _cleo) = three(&hub).await;
+    let (ann, bob) = asked(&hub, ann, bob).await;
+    accept_request(&bob).await;
+    assert_eq!(count_undelivered(&bob, "@ann").await, 0);
+    bob.write("@ann", "three").await;
+    assert_eq!(count_undelivered(&bob, "@ann").await, 1);
+
+    bob.go_away().await;
+    let ann = Person::come_back(ann, &hub).await;
+    assert_eq!(count_undelivered(&ann, "@bob").await, 2);
+}
+
+#[tokio::test(start_paused = true)]
 async fn an_export_has_the_first_messages_of_a_muted_person() {
     let hub = Hub::new();
     let (ann, bob, _cleo) = three(&hub).await;
