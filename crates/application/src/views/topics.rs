@@ -185,7 +185,7 @@ pub struct SyncView {
     /// is known to have.
     #[serde(default)]
     pub undelivered: u64,
-    /// Whether the time ran out while files were being transferred.
+    /// Whether the time ran out while files were being transferred, or a download broke off.
     #[serde(default)]
     pub files_cut_off: bool,
     /// How many of the user's events are dated in the future by a wrong clock, and have reached no member. Absent if

@@ -5,7 +5,7 @@ use kukuri_application::{
     files::FileSettings,
 };
 use kukuri_domain::TopicName;
-use tokio::time::Instant;
+use tokio::time::{Instant, sleep};
 
 use crate::support::*;
 
@@ -73,6 +73,30 @@ async fn a_transfer_that_is_cut_off_fails_and_one_that_moves_goes_on() {
         }
         assert!(bob.has(file));
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_download_whose_sender_goes_away_fails_the_sync() {
+    let world = World::default();
+    let slow = FileSettings {
+        upload_max: Some(100 * KIB as u64),
+        ..FileSettings::default()
+    };
+    let [ann, bob] = world.family(slow).await;
+    let file = ann.put("a", &bytes(1, 9_000_000)).await;
+    // This is long enough for the download to give up first.
+    let patience = Patience::of(Some(3_600), 10);
+    let topic = Some(home().into());
+    let syncing = bob.client.sync_for(Purpose::Everything, topic, patience);
+    let leaving = async {
+        sleep(30 * SECOND).await;
+        ann.stop().await;
+    };
+    let (synced, ()) = tokio::join!(syncing, leaving);
+    let synced = synced.expect("synced");
+    assert!(!bob.has(file));
+    assert!(synced.topics[0].files_cut_off);
+    assert_eq!(synced.shortfall(), Some(Shortfall::Incomplete));
 }
 
 #[tokio::test(start_paused = true)]

@@ -42,12 +42,13 @@ impl Files {
     /// Waits until a topic's downloads have ended, and no member is about to fetch a file that only this device has.
     ///
     /// It does not wait for files that are posted meanwhile. It calls `on_progress` when pieces have moved, and the caller
-    /// must apply a timeout.
+    /// must apply a timeout. It returns whether a download has made progress and then broken off, as when its sender
+    /// goes away.
     pub(crate) async fn exchange(
         &self,
         topic: &TopicHandle,
         mut on_progress: impl FnMut(),
-    ) -> Result<(), Failure> {
+    ) -> Result<bool, Failure> {
         let id = topic.keys().id;
         let mut pieces = self.pieces.get(id);
         self.consider_arrivals().await?;
@@ -58,6 +59,7 @@ impl Files {
             .map(|peer| self.ask_about_all(topic, *peer, false));
         try_join_all(asked).await?;
         let awaited = self.queue.list_active(id);
+        let at_start = self.count_partial_pieces(&awaited).await?;
         // The user's files that no other device has.
         let mut lone = self.missing(id).await?.1;
         // Stop only after two passes in a row in which nothing was being fetched. A member that runs an older version
@@ -76,11 +78,24 @@ impl Files {
             let is_quiet = !join_all(offered).await.contains(&true)
                 && self.queue.list_active(id).is_disjoint(&awaited);
             if is_quiet && (was_quiet || lone.is_empty()) {
-                return Ok(());
+                let at_end = self.count_partial_pieces(&awaited).await?;
+                let mut partial = at_end.iter();
+                return Ok(partial.any(|(key, count)| count > at_start.get(key).unwrap_or(&0)));
             }
             was_quiet = is_quiet;
             sleep(PAUSE).await;
         }
+    }
+
+    /// Counts the stored pieces of each of these files that is still to be fetched.
+    async fn count_partial_pieces(
+        &self,
+        keys: &BTreeSet<FileKey>,
+    ) -> Result<BTreeMap<FileKey, u32>, Failure> {
+        let keys = Vec::from_iter(keys.iter().copied());
+        let mut records = self.ports.store.file_records(keys).await?;
+        records.retain(|record| record.status == FileStatus::Wanted);
+        Ok(records.iter().map(|it| (it.key, it.pieces.len())).collect())
     }
 
     /// Counts the files of a topic that are not here yet, and the user's files that no other device has.

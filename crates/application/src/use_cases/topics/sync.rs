@@ -203,9 +203,9 @@ impl Running {
                     has_moved = true;
                     deadline.extend();
                 }));
-                let is_late = deadline.run(exchanging).await.transpose()?.is_none();
+                let has_broken_off = deadline.run(exchanging).await.transpose()?;
                 // The time can also run out in the search for files that no member has.
-                files_cut_off = is_late && has_moved;
+                files_cut_off = has_broken_off.unwrap_or(has_moved);
             }
             // Only simulations switch this safeguard off.
             if Safeguard::CountMissingFiles.is_on() {
