@@ -6,8 +6,10 @@
 use std::collections::BTreeSet;
 
 use kukuri_domain::{
-    AuthorId, PeerId, SignedEvent, TopicId, UnixMs,
+    AuthorId, EntryKey, PeerId, SignedEvent, TopicId, UnixMs,
     event::{is_message_part, membership::is_deletion},
+    shared_text::SharedText,
+    timer::TIMER_KEY,
     topic::Visibility,
 };
 
@@ -15,6 +17,7 @@ use crate::{
     Failure,
     engine::{
         Roster,
+        pins::pinned_by,
         reserved_keys::is_reserved,
         talks::{Talk, all_talks, unsent::unsent_in},
     },
@@ -75,9 +78,15 @@ async fn count_unconfirmed(
 /// Whether the user has asked for this event. The node writes others by itself, and writes them again if they are lost.
 fn is_users(event: &SignedEvent) -> bool {
     match event.entry() {
+        Some(entry) if is_set_by_user(&entry.key) => !entry.is_automatic(),
         Some(entry) => !is_reserved(&entry.key),
         None => is_message_part(event.kind()) || is_deletion(event.kind()),
     }
+}
+
+/// Whether this is one of the reserved keys that a user sets: the title, the description, the timer or a pin.
+fn is_set_by_user(key: &EntryKey) -> bool {
+    SharedText::of_key(key).is_some() || key.as_str() == TIMER_KEY || pinned_by(key).is_some()
 }
 
 /// Lists the joined private topics in which another person has yet to get something from the device `endpoint`.

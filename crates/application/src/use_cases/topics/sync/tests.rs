@@ -338,6 +338,41 @@ async fn a_stranger_does_not_make_up_for_an_undelivered_private_message() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_title_a_description_a_pin_and_a_timer_count_as_undelivered() {
+    const DAY_MS: u64 = 24 * 60 * 60_000;
+    let hub = Hub::new();
+    let (ann, bob) = two(&hub).await;
+    let client = &ann.client;
+    let post = client.post(name("den"), "pin me").await.expect("posted");
+    assert_eq!(ann.sync(Some("den")).await, (vec![(true, true)], false));
+    eventually("the receipts are stored", async || {
+        let listed = client.undelivered().await.expect("listed");
+        listed.is_empty().then_some(())
+    })
+    .await;
+
+    hub.set_connected(client.peer_id(), bob.client.peer_id(), false);
+    client.set_title(name("den"), "Den").await.expect("set");
+    client
+        .set_description(name("den"), "Ours")
+        .await
+        .expect("set");
+    client
+        .set_pin(name("den"), post.event.id(), true)
+        .await
+        .expect("set");
+    client.set_timer(name("den"), DAY_MS).await.expect("set");
+    // The node writes the other reserved keys by itself.
+    let internal = write(".kukuri/later", Some("1".to_owned())).expect("an entry");
+    let written = client.write_any_entries(name("den"), vec![internal]);
+    written.await.expect("written");
+
+    let views = client.sync(Some(name("den").into()), 1_000).await;
+    assert_eq!(views.expect("synced")[0].undelivered, 4);
+    assert_eq!(client.undelivered().await.expect("listed")[0].count, 4);
+}
+
+#[tokio::test(start_paused = true)]
 async fn the_age_of_the_last_sync_is_recorded_without_a_request() {
     let hub = Hub::new();
     let (ann, bob) = two(&hub).await;
