@@ -148,12 +148,16 @@ fn write_what_fits(
     };
     let file = attempt(archive, &smaller)?.file;
     // The smaller backup may have replaced a large one, whose room is free now.
-    match archive.restart().and_then(|_| attempt(archive, plan)) {
-        Err(failure) if is_target_full(&failure) => {
-            Err(BackupProblem::BackupWithoutOthersFiles { file }.into())
+    let made = archive.restart().and_then(|_| attempt(archive, plan));
+    // Whatever has failed, the user must learn that the file is the smaller backup now.
+    made.map_err(|failure| {
+        let partial = Failure::from(BackupProblem::BackupWithoutOthersFiles { file });
+        if is_target_full(&failure) {
+            partial
+        } else {
+            partial.detail(failure.in_one_line())
         }
-        made => made,
-    }
+    })
 }
 
 /// The facts about the private topics that a backup needs.

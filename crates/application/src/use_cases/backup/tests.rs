@@ -337,6 +337,44 @@ async fn other_peoples_private_files_are_backed_up_unless_they_do_not_fit() {
 }
 
 #[tokio::test]
+async fn any_failure_after_the_smaller_backup_says_that_it_was_written() {
+    let file = || FILE.to_owned();
+    let has_smaller = std::cell::Cell::new(false);
+    let attempt = |_: &mut dyn ArchiveWriter, plan: &Plan| -> Result<BackupView, Failure> {
+        if has_smaller.get() {
+            return Err(Failure::interrupted());
+        }
+        if !matches!(plan.packed, Packed::OwnAndKept) {
+            let cause = "it is full".to_owned();
+            return Err(UserFileProblem::NoRoomForFile {
+                file: file(),
+                cause,
+            }
+            .into());
+        }
+        has_smaller.set(true);
+        Ok(BackupView {
+            file: file(),
+            file_bytes: 1,
+            made_at: plan.made_at,
+            missing_keys: Vec::new(),
+            files: None,
+        })
+    };
+    let plan = Plan {
+        made_at: UnixMs(0),
+        packed: Packed::All,
+        required: BTreeSet::new(),
+    };
+    let mut archive = FakeProfile::default().archives().replace(FILE, PASSPHRASE);
+    let partial = Failure::from(BackupProblem::BackupWithoutOthersFiles { file: file() });
+    assert_eq!(
+        write_what_fits(archive.as_mut(), &plan, attempt),
+        Err(partial.detail(Failure::interrupted().in_one_line()))
+    );
+}
+
+#[tokio::test]
 async fn a_deleted_file_never_keeps_a_backup_from_being_replaced_but_an_erased_topic_does() {
     let (profile, node) = laptop().await;
     let client = &node.client;
