@@ -118,8 +118,17 @@ impl SecondClock {
 
     /// Records the date of a member's parcel if it agrees with our clock. Any other date proves nothing, because the
     /// parcel may be old.
+    ///
+    /// An old parcel also agrees with a clock that is behind, so none counts while the last told clock disagrees.
     pub(crate) fn record_parcel(&self, written_at: UnixMs, now: Now) {
-        if agree(written_at, now.unix) {
+        let last_told = *lock(&self.last_told);
+        let is_disputed = last_told.is_some_and(|(told, then_ms)| {
+            let theirs = advance(told, now);
+            // After a sleep, any other clock seems to be behind. So that counts only if it was told like that.
+            let is_as_told = ahead_ms(theirs, now).abs_diff(then_ms) <= EVENT_FUTURE_MS_MAX;
+            !agree(theirs, now.unix) && (theirs > now.unix || is_as_told)
+        });
+        if !is_disputed && agree(written_at, now.unix) {
             self.record(ahead_ms(written_at, now), now);
         }
     }
@@ -226,5 +235,29 @@ mod tests {
         second.record(YEAR_MS.cast_signed(), Synchronised.now());
         assert_eq!(second.agreed_now(&Synchronised), Some(UnixMs(START)));
         assert_eq!(second.later_now(&Synchronised), None);
+    }
+
+    #[test]
+    fn a_parcel_confirms_no_clock_that_another_disputes() {
+        for ahead_ms in [YEAR_MS.cast_signed(), -YEAR_MS.cast_signed()] {
+            let clock = ManualClock::new(UnixMs(START));
+            let second = SecondClock::default();
+            second.record(ahead_ms, clock.now());
+            second.record_parcel(UnixMs(START), clock.now());
+            assert_eq!(second.judge(&clock), ClockVerdict::Doubted);
+            assert_eq!(second.agreed_now(&clock), None);
+        }
+    }
+
+    #[test]
+    fn a_parcel_confirms_the_clock_after_a_start_and_after_a_sleep() {
+        let clock = ManualClock::new(UnixMs(START));
+        let second = SecondClock::default();
+        for unix in [UnixMs(START), UnixMs(START + YEAR_MS)] {
+            clock.set(unix);
+            assert_eq!(second.judge(&clock), ClockVerdict::Unknown);
+            second.record_parcel(unix, clock.now());
+            assert_eq!(second.judge(&clock), ClockVerdict::Confirmed);
+        }
     }
 }
