@@ -234,6 +234,16 @@ fn slow_a_new_ticket_works_before_its_holder_has_heard_of_their_removal() {
 
 #[test]
 #[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_removal_without_a_sync_says_that_late_values_are_undone() {
+    let (mika, node) = owner();
+    let _ken = member(&mika, "ken");
+    drop(node);
+    let removed = ok(&mika, &["topic", "remove", "family", "ken", "--yes"]);
+    removed.check(0, &["those changes will be undone when they arrive"]);
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
 fn slow_all_devices_come_back_with_a_new_ticket() {
     let (mika, _mika) = owner();
     let laptop = member(&mika, "ken");

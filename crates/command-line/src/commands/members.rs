@@ -455,12 +455,21 @@ pub(super) async fn remove(args: &ProfileArgs, options: &RemoveArgs) -> Result<(
             }
         }
         // What the person wrote before now would be undone if it arrived after the removal, so fetch it first.
+        let mut is_unsynced = false;
         if access.own_node().is_some() {
             // A sync that fails must not keep anybody from being removed.
-            let _ = super::sync::events(client, console, topic.clone(), SYNC_BEFORE_REMOVAL).await;
+            let met = super::sync::events(client, console, topic.clone(), SYNC_BEFORE_REMOVAL).await;
+            is_unsynced = !met.unwrap_or(false);
         }
         let removed = client.remove_member(topic, person.pubkey, since);
         waiting::announced(console, waiting::comparing_logs(), removed).await?;
+        if is_unsynced {
+            console.remark(&say!(
+                "kukuri could not sync before the removal. If {who} has changed values since the last sync, those changes will be undone when they arrive; kukuri kv history still shows them",
+                "外す前に同期できませんでした。前回の同期のあとに {who} が値を変更していた場合、その変更は届いた時点で元に戻されます。変更の内容は kukuri kv history で確認できます",
+                who = who
+            ));
+        }
         let heard = waiting::heard(access, console, topic).await;
         let answer = waiting::with_heard(json!({ "removed": person }), &heard);
         console.answer(&answer, |_| {
