@@ -63,6 +63,8 @@ mod report;
 mod rescue;
 mod retention;
 #[cfg(unix)]
+mod rewriting;
+#[cfg(unix)]
 mod rust_programs;
 mod samples;
 #[cfg(unix)]

@@ -97,6 +97,24 @@ fn slow_a_mistyped_name_joins_a_public_topic_only_after_a_yes() {
 }
 
 #[test]
+#[cfg(unix)]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_mistyped_name_joins_nothing_beside_a_node_that_cannot_check_it() {
+    let home = named("mika");
+    let _node = up(&home);
+    crate::rewriting::rewrite_requests(&home, "topic.check_join", "topic.unknown");
+    ok(&home, &["topic", "join", "lobby"]);
+    create(&home, "family");
+    let said = run(&mut home.kukuri(&["join", "famly"]), "door code 4711\n");
+    assert_ne!(said.code, Some(0), "{said:?}");
+    assert_eq!(topics(&home), ["family private", "lobby public"]);
+    for joined in ["lobby", "family"] {
+        ok(&home, &["topic", "join", joined]);
+    }
+    ok(&home, &["topic", "join", "birds", "--public"]);
+}
+
+#[test]
 #[ignore = "slow: cargo xtask test slow"]
 fn slow_a_public_and_a_private_topic_of_one_name_never_mix() {
     for node in [Node::PerCommand, Node::Running] {

@@ -85,10 +85,21 @@ impl<'a> Target<'a> {
 /// Asks before a typed name joins a public topic, if the user may have meant a private one. Without a terminal it
 /// refuses, because standard input then has the messages and not the answer.
 async fn confirm_public(client: &Client, topic: &TopicRef) -> Result<(), Failure> {
-    let failure = match client.check_join(topic).await {
-        Err(failure) if !is_older_node(&failure) => failure,
-        _ => return Ok(()),
+    let Err(failure) = client.check_join(topic).await else {
+        return Ok(());
     };
+    if is_older_node(&failure) {
+        // That node cannot check the name, so only a name that cannot be a typo for a private topic passes.
+        let joined = client.topics().await?;
+        let is_new =
+            matches!(topic, TopicRef::Name(name) if joined.iter().all(|it| it.name != *name));
+        let has_private = joined.iter().any(|it| it.visibility == Visibility::Private);
+        return if is_new && has_private {
+            Err(failure)
+        } else {
+            Ok(())
+        };
+    }
     if let Some(Problem::Topic(TopicProblem::UnconfirmedPublicTopic { topic })) =
         failure.problem.as_deref()
         && has_terminal()
