@@ -459,6 +459,25 @@ async fn nothing_that_is_left_out_shows_in_a_reply_or_a_quote() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_key_in_utf16_is_left_out() {
+    let aya = Device::new(&Hub::new(), "Aya", None).await;
+    let text = format!("\u{FEFF}nsec1{}\r\n", MARK.repeat(12));
+    let bytes = Vec::from_iter(text.encode_utf16().flat_map(u16::to_le_bytes));
+    aya.post_file("key.txt", &bytes).await;
+    let write = EntryWrite::new(
+        "key".parse().expect("a key"),
+        Some(EntryValue::Bytes(bytes)),
+    );
+    aya.client
+        .write_any_entries(name("lobby"), vec![write])
+        .await
+        .expect("written");
+
+    let view = aya.export("lobby").await.view;
+    assert_eq!((view.files, view.values, view.secrets), (0, 0, 2));
+}
+
+#[tokio::test(start_paused = true)]
 async fn text_stays_text_and_no_file_is_a_page() {
     const MARKUP: &str = "\"><script>";
     let aya = Device::new(&Hub::new(), MARKUP, None).await;

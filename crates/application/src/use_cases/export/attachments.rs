@@ -6,6 +6,7 @@ use std::collections::HashMap;
 
 use kukuri_domain::{
     EventId, FileId,
+    encoding::lossy_text_of,
     file::{MediaKind, MediaType},
     limits::PICTURE_BYTES_MAX,
     mailbox::SmallCopy,
@@ -166,9 +167,7 @@ pub(super) async fn check(
         return Ok(None);
     }
     let head = library.store.read_piece(file.id, 0).await?;
-    if has_secret(&String::from_utf8_lossy(
-        &head[..head.len().min(SEARCHED_BYTES)],
-    )) {
+    if has_secret(&lossy_text_of(&head[..head.len().min(SEARCHED_BYTES)])) {
         counts.secrets += 1;
         return Ok(None);
     }

@@ -1,7 +1,7 @@
 //! Writes the key-value entries of a topic in the form that `kukuri kv import` reads.
 
 use data_encoding::BASE64;
-use kukuri_domain::{circle::Subject, file::safe_name};
+use kukuri_domain::{circle::Subject, encoding::lossy_text_of, file::safe_name};
 
 use super::{
     VALUES_FILE, attachments,
@@ -78,5 +78,5 @@ fn holds_secret(entry: &EntryView) -> bool {
     let bytes = BASE64.decode(base64.as_bytes()).unwrap_or_default();
     has_secret(entry.key.as_str())
         || entry.value.as_deref().is_some_and(has_secret)
-        || has_secret(&String::from_utf8_lossy(&bytes))
+        || has_secret(&lossy_text_of(&bytes))
 }
