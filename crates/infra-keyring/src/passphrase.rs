@@ -339,8 +339,20 @@ impl PassphraseSource {
     /// # Errors
     /// [`VaultError::PassphraseNeeded`], [`VaultError::Locked`] with a [`PassphraseError`].
     pub fn for_creating(&self) -> Result<Passphrase, VaultError> {
+        let passphrase = self.for_replacing()?;
+        self.check_text(&passphrase)?;
+        Ok(passphrase)
+    }
+
+    /// A passphrase for something that may replace what it has sealed before; a person is asked twice. Blocks.
+    ///
+    /// If it turns out to be new, the caller must apply [`check_text`](Self::check_text).
+    ///
+    /// # Errors
+    /// [`VaultError::PassphraseNeeded`], [`VaultError::Locked`] with a [`PassphraseError`].
+    pub fn for_replacing(&self) -> Result<Passphrase, VaultError> {
         let PassphraseSource::Prompt(prompt) = self else {
-            return self.without_asking().and_then(|it| self.refuse_bytes(it));
+            return self.without_asking();
         };
         let mut failure = PassphraseError::Differs;
         for attempt in 1..=PROMPT_ATTEMPTS_MAX {
@@ -369,10 +381,13 @@ impl PassphraseSource {
     }
 
     /// Refuses a new passphrase from a file that is no text. Nobody could type it, or save the file in another editor.
-    fn refuse_bytes(&self, passphrase: Passphrase) -> Result<Passphrase, VaultError> {
+    ///
+    /// # Errors
+    /// [`VaultError::Locked`] with [`PassphraseError::NotText`].
+    pub fn check_text(&self, passphrase: &Passphrase) -> Result<(), VaultError> {
         match self.path() {
             Some(path) if !passphrase.is_text => Err(PassphraseError::NotText { path }.into()),
-            _ => Ok(passphrase),
+            _ => Ok(()),
         }
     }
 

@@ -613,15 +613,55 @@ fn slow_a_short_passphrase_seals_nothing_new_and_still_replaces_its_backup() {
     }
     assert!(!new.exists());
 
-    // An earlier version has sealed this backup.
+    seal_as_earlier_version(&file, b"elevenchars");
+    with_short(&["backup", path(&file), "--yes"]).check(0, &[]);
+    with_short(&["backup", "--check", path(&file)]).check(0, &[]);
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_passphrase_of_random_bytes_seals_nothing_new_and_still_replaces_its_backup() {
+    const BYTES: &[u8] = b"\x80\xff\x01 twenty more characters";
+    let home = Home::new();
+    says(&home, &["topic", "create", "family"]).check(0, &[]);
+    let random = home.beside("random");
+    write_private(&random, "");
+    fs::write(&random, BYTES).expect("written");
+    let with_random = |args: &[&str]| {
+        says(
+            &home,
+            &[args, &["--passphrase-file", path(&random)]].concat(),
+        )
+    };
+    let file = back_up(&home, &[]);
+    let disk = home.beside("disk");
+    fs::create_dir(&disk).expect("made");
+    for args in [
+        ["backup", path(&file), "--yes"],
+        ["backup", "--auto", path(&disk)],
+    ] {
+        let said = with_random(&args);
+        assert!(
+            said.code != Some(0) && said.err.contains("not UTF-8 text"),
+            "{said:?}"
+        );
+    }
+
+    seal_as_earlier_version(&file, BYTES);
+    with_random(&["backup", path(&file), "--yes"]).check(0, &[]);
+    with_random(&["backup", "--check", path(&file)]).check(0, &[]);
+}
+
+/// Writes a backup with a passphrase that only an earlier version took as a new one.
+fn seal_as_earlier_version(file: &Path, passphrase: &[u8]) {
     let contents = BackupContents {
         made_at: UnixMs(1),
         device: DeviceId([2; 32]),
         identity: SecretBytes::new([3; 32]),
         groups: Vec::new(),
     };
-    let passphrase = Passphrase::new("elevenchars").expect("not empty");
-    let mut out = fs::File::create(&file).expect("made");
+    let passphrase = Passphrase::new(passphrase).expect("not empty");
+    let mut out = fs::File::create(file).expect("made");
     let sealing = (&passphrase, KdfCost::WORTHLESS);
     let database = (&mut &b"database"[..], 8);
     let files = (&mut std::io::empty(), 0);
@@ -629,7 +669,4 @@ fn slow_a_short_passphrase_seals_nothing_new_and_still_replaces_its_backup() {
         Ok(())
     })
     .expect("written");
-    drop(out);
-    with_short(&["backup", path(&file), "--yes"]).check(0, &[]);
-    with_short(&["backup", "--check", path(&file)]).check(0, &[]);
 }

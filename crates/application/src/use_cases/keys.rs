@@ -170,9 +170,9 @@ pub async fn load_identity(vault: &dyn SecretVault) -> Result<SecretBytes, Failu
 /// [`KeyProblem::WeakPassphrase`].
 pub fn check_new_passphrase(passphrase: impl AsRef<[u8]>) -> Result<(), Failure> {
     let chars_min = PASSPHRASE_CHARS_MIN;
-    // A passphrase file may hold random bytes. Each byte that is not text counts as a character.
+    // Only text counts. A file that is not text is refused as a new passphrase before this check.
     let chunks = passphrase.as_ref().utf8_chunks();
-    let chars = chunks.map(|chunk| chunk.valid().chars().count() + chunk.invalid().len());
+    let chars = chunks.map(|chunk| chunk.valid().chars().count());
     if chars.sum::<usize>() < chars_min {
         Err(KeyProblem::WeakPassphrase { chars_min }.into())
     } else {

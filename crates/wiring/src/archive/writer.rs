@@ -13,7 +13,7 @@ use kukuri_application::{
     catalogue::problems::BackupProblem,
     keys::check_new_passphrase,
     operations::Progress,
-    ports::{BackupContents, BackupKey},
+    ports::{BackupContents, BackupKey, VaultError},
     views::Step,
 };
 use kukuri_domain::words;
@@ -100,9 +100,10 @@ impl BackupOutput {
         self.seal.as_ref().expect("`begin` comes first")
     }
 
-    /// Obtains the passphrase. One that opens the backup which is being replaced is not new, and may be short.
+    /// Obtains the passphrase. One that opens the backup which is being replaced is not new, so it may be short, and
+    /// need not be text.
     fn choose_passphrase(&self) -> Result<Seal, Failure> {
-        let passphrase = self.source.for_creating().map_err(|error| {
+        let failed = |error: VaultError| {
             keys::of_passphrase(
                 &error,
                 words!(
@@ -110,11 +111,13 @@ impl BackupOutput {
                     "バックアップにはパスフレーズが必要です"
                 ),
             )
-        })?;
+        };
+        let passphrase = self.source.for_replacing().map_err(failed)?;
         let seal = Seal::Passphrase(passphrase.clone());
         let opens = || self.open_replaced().and_then(|it| seal.unlock(it)).is_ok();
-        match check_new_passphrase(passphrase.into_bytes()) {
-            Err(weak) if !opens() => Err(weak),
+        let checked = self.source.check_text(&passphrase).map_err(failed);
+        match checked.and_then(|()| check_new_passphrase(passphrase.into_bytes())) {
+            Err(refusal) if !opens() => Err(refusal),
             _ => Ok(seal),
         }
     }

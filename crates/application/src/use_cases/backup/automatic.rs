@@ -84,14 +84,17 @@ impl AutoBackups {
     /// Switches automatic backups on, or changes their folder or passphrase. Makes no backup yet.
     ///
     /// The backups go into a folder of this device inside `parent`. `passphrase` may block, and is called only after
-    /// the vault and the folder were found to work.
+    /// the vault and the folder were found to work. With the passphrase, it may return a refusal that applies unless the
+    /// passphrase opens the backups in `parent`.
     ///
     /// # Errors
     /// [`Failure`]; automatic backups are then either as before, or off.
     pub async fn switch_on(
         &self,
         parent: &str,
-        passphrase: impl FnOnce() -> Result<Zeroizing<Vec<u8>>, Failure> + Send + 'static,
+        passphrase: impl FnOnce() -> Result<(Zeroizing<Vec<u8>>, Option<Failure>), Failure>
+        + Send
+        + 'static,
     ) -> Result<Unlocked, Failure> {
         let vault = self.profile.vault()?;
         if !self.profile.state()?.has_database {
@@ -105,7 +108,15 @@ impl AutoBackups {
         let preparing = tokio::task::spawn_blocking(move || {
             // Check that the folder can be written before asking for the passphrase.
             folders.create(&parent, 1)?;
-            choose_folder(folders.as_ref(), &parent, &passphrase()?, since)
+            let (passphrase, refusal) = passphrase()?;
+            let refusal = refusal.or_else(|| check_new_passphrase(&passphrase).err());
+            choose_folder(
+                folders.as_ref(),
+                &parent,
+                &passphrase,
+                refusal.as_ref(),
+                since,
+            )
         });
         let (settings, key) = preparing.await.map_err(Failure::unexpected)??;
         let name = SecretName::Backup;
@@ -311,12 +322,13 @@ fn choose_folder(
     folders: &dyn BackupFolders,
     parent: &str,
     passphrase: &[u8],
+    refusal: Option<&Failure>,
     since: UnixMs,
 ) -> Result<(AutoSettings, BackupKey), Failure> {
     let mut earlier_folder = None;
     for number in 1..=FOLDERS_MAX {
         let folder = folders.create(parent, number)?;
-        let Some(key) = find_key(folders, &folder, passphrase)? else {
+        let Some(key) = find_key(folders, &folder, passphrase, refusal)? else {
             earlier_folder = Some(folder);
             continue;
         };
@@ -336,15 +348,19 @@ fn choose_folder(
 
 /// The key of a folder's archives, or a new one if it has none. `None` if the passphrase opens none of them.
 ///
-/// Only a new key needs a long passphrase, so that the folders of earlier versions stay in use.
+/// `refusal` says why the passphrase is unfit. It stops only a new key, so that the folders of earlier versions stay
+/// in use.
 fn find_key(
     folders: &dyn BackupFolders,
     folder: &str,
     passphrase: &[u8],
+    refusal: Option<&Failure>,
 ) -> Result<Option<BackupKey>, Failure> {
     let mut used = folders.list_key_params(folder)?;
     if used.is_empty() {
-        check_new_passphrase(passphrase)?;
+        if let Some(refusal) = refusal {
+            return Err(refusal.clone());
+        }
         return folders.derive_key(passphrase, None).map(Some);
     }
     used.dedup();

@@ -88,7 +88,7 @@ impl Local {
         passphrase: Zeroizing<String>,
     ) -> Result<AutoBackupView, Failure> {
         let schedule = self.schedule()?;
-        let passphrase = move || Ok(Zeroizing::new(passphrase.as_bytes().to_vec()));
+        let passphrase = move || Ok((Zeroizing::new(passphrase.as_bytes().to_vec()), None));
         let switched = schedule.backups.switch_on(folder, passphrase).await;
         schedule.reload();
         Ok(schedule.backups.view_after(&switched?))

@@ -7,6 +7,7 @@ use std::path::Path;
 
 use kukuri_application::{
     catalogue::problems::UserFileProblem, keys::of_passphrase, operations::Progress,
+    ports::VaultError,
 };
 use kukuri_domain::words;
 use kukuri_node::{Failure, control};
@@ -28,15 +29,19 @@ pub(super) async fn switch_on(
         return Err(UserFileProblem::FileNameNotText { file }.into());
     };
     let source = passphrase_from(console, passphrase_file, folder, Reason::Backup);
-    let passphrase = move || match source.for_creating() {
-        Ok(passphrase) => Ok(passphrase.into_bytes()),
-        Err(error) => Err(of_passphrase(
-            &error,
-            words!(
-                "the backups need a passphrase",
-                "バックアップにはパスフレーズが必要です"
-            ),
-        )),
+    let passphrase = move || -> Result<_, Failure> {
+        let failed = |error: VaultError| {
+            of_passphrase(
+                &error,
+                words!(
+                    "the backups need a passphrase",
+                    "バックアップにはパスフレーズが必要です"
+                ),
+            )
+        };
+        let passphrase = source.for_replacing().map_err(failed)?;
+        let refusal = source.check_text(&passphrase).map_err(failed).err();
+        Ok((passphrase.into_bytes(), refusal))
     };
     let backups = auto_backups(place);
     let guard = StopGuard::watch()?;

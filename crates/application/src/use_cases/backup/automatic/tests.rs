@@ -170,14 +170,22 @@ async fn a_short_passphrase_is_taken_only_if_it_opens_the_backups_in_the_folder(
 
     // An earlier version has made a backup under the short passphrase.
     let backups = profile.auto_backups();
-    let short = || Ok(Zeroizing::new(b"short".to_vec()));
-    let long = || Ok(Zeroizing::new(b"another long passphrase".to_vec()));
+    let short = || Ok((Zeroizing::new(b"short".to_vec()), None));
+    let long = || Ok((Zeroizing::new(b"another long passphrase".to_vec()), None));
     let mut earlier = backups.switch_on(BACKUP_DISK, long).await.expect("on");
     earlier.key = backups.folders.derive_key(b"short", None).expect("derived");
     let made = backups.make(&earlier, &Progress::default()).await;
     made.expect("made");
     let again = backups.switch_on(BACKUP_DISK, short).await.expect("on");
     assert_eq!(again.settings.folder, earlier.settings.folder);
+
+    // The same goes for a refusal of the caller, as of a file that is not text.
+    for (text, is_taken) in [("short", true), ("a third long passphrase", false)] {
+        let bytes = Zeroizing::new(text.as_bytes().to_vec());
+        let unfit = move || Ok((bytes, Some(Failure::closed())));
+        let switched = backups.switch_on(BACKUP_DISK, unfit).await;
+        assert_eq!(switched.err(), (!is_taken).then(Failure::closed), "{text}");
+    }
 }
 
 #[tokio::test(start_paused = true)]
