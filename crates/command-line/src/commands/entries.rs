@@ -335,13 +335,14 @@ impl<'a> KvTopic<'a> {
 
     /// Asks before a value leaves that says where it was taken. Unless `may_ask`, it refuses.
     pub async fn check_location(&self, write: &Write, may_ask: bool) -> Result<(), Failure> {
-        let Some(value::LargeValue { path, .. }) = &write.to_inspect else {
+        let Some(value::Inspection { file, is_required }) = &write.to_inspect else {
             return Ok(());
         };
-        // An empty file is a fine value, and the write reports one that cannot be read.
-        let file = self.client.inspect_file(path, false).await.ok();
-        if !file.is_some_and(|file| file.has_location) {
-            return Ok(());
+        match self.client.inspect_file(&file.path, false).await {
+            Ok(found) if found.has_location => {}
+            Err(failure) if *is_required => return Err(failure),
+            // The node refuses an empty file too, which is a fine value.
+            _ => return Ok(()),
         }
         let name = quoting::quoted(write.entry.key.as_str());
         if may_ask && attaching::allows_location(&name).await? {

@@ -112,3 +112,21 @@ fn slow_an_entry_keeps_its_location_only_with_consent() {
     let said = says(&mika, "kv put lobby nothing --file empty");
     assert_eq!((said.code, said.err.contains("location")), (Some(0), false));
 }
+
+#[test]
+#[cfg(unix)]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_an_entry_keeps_no_location_that_the_node_could_not_look_for() {
+    // The first node cannot open the user's files, and the second cannot search any file.
+    for (from, to) in [("given.", "absent."), ("file.inspect", "file.unknown")] {
+        let mika = in_lobby("mika");
+        let _node = Node::Running.start(&mika);
+        crate::rewriting::rewrite_requests(&mika, from, to);
+        give(&mika, "given.mp4", located("xavc.mp4"));
+        let said = says(&mika, "kv put lobby film --file given.mp4 --wait 0");
+        assert_ne!(said.code, Some(0), "{said:?}");
+        says(&mika, "kv get lobby film").check(8, &[]);
+        give(&mika, "given.txt", b"8080".to_vec());
+        json(&mika, "kv put lobby port --file given.txt --wait 0");
+    }
+}

@@ -37,8 +37,17 @@ pub struct Write {
     pub entry: EntryWrite,
     /// The file, if the value is too large for an entry.
     pub file: Option<LargeValue>,
-    /// A file with the value, however small it is, if it must be searched for a location first.
-    pub to_inspect: Option<LargeValue>,
+    /// The search for a location that comes before the write.
+    pub to_inspect: Option<Inspection>,
+}
+
+/// A search for a location in a value.
+#[derive(Debug)]
+pub struct Inspection {
+    /// A file with the value, however small it is.
+    pub file: LargeValue,
+    /// Whether the write must fail if the node cannot search the file.
+    pub is_required: bool,
 }
 
 impl From<EntryWrite> for Write {
@@ -94,34 +103,39 @@ pub async fn write_of(args: &ProfileArgs, put: &PutArgs) -> Result<Write, Failur
     })
 }
 
-/// Returns a file with the value, because the node searches only files for a location. A small value from a pipe is
-/// copied into one only if it has a known format, so that no password or key is written to a further file.
+/// Returns a file with the value, because the node searches only files for a location.
+///
+/// A small value of a known format, such as a photo, is copied, because the node may be unable to open the user's file.
+/// Other small values are not, so that no password or key is written to a further file. They are searched only if they
+/// come from a file that the node can open.
 fn locate(
     args: &ProfileArgs,
     put: &PutArgs,
     source: &Source,
-) -> Result<Option<LargeValue>, Failure> {
+) -> Result<Option<Inspection>, Failure> {
     let in_place = |path, bytes| LargeValue {
         path,
         bytes,
         _spool: None,
     };
-    let bytes = match source {
-        Source::File(file) => return Ok(Some(in_place(file.path.clone(), file.bytes))),
-        Source::Bytes(bytes) => bytes,
+    let (file, is_required) = match source {
+        Source::File(file) => (Some(in_place(file.path.clone(), file.bytes)), true),
+        Source::Bytes(bytes)
+            if str::from_utf8(bytes).is_err() && MediaType::sniff(bytes) != MediaType::UNKNOWN =>
+        {
+            (Some(spool_bytes(args, &put.key, bytes)?), true)
+        }
+        Source::Bytes(bytes) => {
+            let named = put
+                .file
+                .as_deref()
+                .filter(|path| path.as_os_str() != "-" && path.is_file());
+            // The node could not open a path that is no text.
+            let path = named.and_then(|path| files::path_for_node(path).ok());
+            (path.map(|path| in_place(path, bytes.len() as u64)), false)
+        }
     };
-    let named = put
-        .file
-        .as_deref()
-        .filter(|path| path.as_os_str() != "-" && path.is_file());
-    // The node could not open a path that is no text.
-    if let Some(path) = named.and_then(|path| files::path_for_node(path).ok()) {
-        return Ok(Some(in_place(path, bytes.len() as u64)));
-    }
-    if str::from_utf8(bytes).is_ok() || MediaType::sniff(bytes) == MediaType::UNKNOWN {
-        return Ok(None);
-    }
-    spool_bytes(args, &put.key, bytes).map(Some)
+    Ok(file.map(|file| Inspection { file, is_required }))
 }
 
 /// There is a key and nothing for it.
