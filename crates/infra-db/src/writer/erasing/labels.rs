@@ -31,9 +31,6 @@ const RELABEL: &str = "UPDATE terms_idx SET term = ?3 WHERE segid = ?1 AND term 
 
 const REMOVE: &str = "DELETE FROM terms_idx WHERE segid = ?1 AND term = ?2";
 
-// FTS5 ignores a setting that it does not know.
-const MARK_AS_CHECKED: &str = "INSERT OR IGNORE INTO terms_config VALUES ('labels-checked', 1)";
-
 /// The terms of these events, as the index stores them.
 pub(super) fn list_terms<'a>(events: impl Iterator<Item = &'a SignedEvent>) -> BTreeSet<Vec<u8>> {
     let mut terms = String::new();
@@ -49,14 +46,26 @@ pub(super) fn list_terms<'a>(events: impl Iterator<Item = &'a SignedEvent>) -> B
 }
 
 /// Replaces the labels that the `erased` terms have left. FTS5 must have written its deletions.
-///
-/// The first call on a database checks every label, because earlier versions of kukuri have left some.
 pub(super) fn replace_stale(conn: &Connection, erased: &BTreeSet<Vec<u8>>) -> rusqlite::Result<()> {
-    let checks_all = sql::execute(conn, MARK_AS_CHECKED, [])? > 0;
+    replace_stale_among(conn, |label| {
+        let next = erased.range::<Vec<u8>, _>(label..).next();
+        next.is_some_and(|term| term.starts_with(label))
+    })
+}
+
+/// Checks every label, for a database in which an earlier version of kukuri has erased words.
+pub(crate) fn replace_all_stale(conn: &Connection) -> rusqlite::Result<()> {
+    replace_stale_among(conn, |_| true)
+}
+
+/// Reads the page of each label that `is_suspect` accepts, and replaces the label if its term is gone.
+fn replace_stale_among(
+    conn: &Connection,
+    is_suspect: impl Fn(&Vec<u8>) -> bool,
+) -> rusqlite::Result<()> {
     let labels: Vec<(i64, Vec<u8>, i64)> = sql::rows(conn, LABELS, [], |row| row.try_into())?;
     for (segment, label, page) in labels {
-        let next = erased.range::<Vec<u8>, _>(&label..).next();
-        if !checks_all && !next.is_some_and(|term| term.starts_with(&label)) {
+        if !is_suspect(&label) {
             continue;
         }
         let page: Option<Vec<u8>> = sql::first(conn, PAGE, [segment, page], |row| row.get(0))?;
