@@ -83,8 +83,9 @@ async function answerTo(claim: string): Promise<SignIn> {
 export async function signOut(): Promise<void> {
   // The request takes the token with it before it waits for anything.
   const asked = request("sign_out", {});
+  const { isLost, awayAsOf } = useLink.getState();
   // Forgetting closes the tunnel, so a node that is there must get the request first.
-  const waits = isTunnel && useLink.getState().awayAsOf === null;
+  const waits = isTunnel && !isLost && awayAsOf === null;
   // Once the token is dropped, a request without an answer fails in the same way, which proves nothing.
   const hasEnded = (thrown: unknown) => waits && errorOf(thrown).problem.kind === "signed_out";
   const late = new Promise<boolean>((done) => setTimeout(done, SIGN_OUT_MS, false));
