@@ -16,8 +16,8 @@ pub(super) const FORWARD_EXAMPLES: AfterHelp = AfterHelp(&[
          非公開トピックから公開トピックへ送るときは、先に確認する。",
     ),
     Examples(&[
-        "kukuri topic create family",
         "kukuri topic join lobby",
+        "kukuri topic create family",
         "kukuri post lobby 'the market opens at nine' --wait 0",
         "kukuri forward lobby last family --wait 0",
         "kukuri forward family last lobby --yes --wait 0",
