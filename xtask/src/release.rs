@@ -13,7 +13,7 @@ use crate::{built, bundle, launch, relays, web};
 
 /// The released commits, whose programs must go on working with this one.
 const RELEASED: &[&str] = &[
-    "46bb2d7", "d49ef97", "6b2e89b", "4ab66e26", "a6fccada", "acf6b1b7",
+    "46bb2d7", "d49ef97", "6b2e89b", "4ab66e26", "a6fccada", "acf6b1b7", "14f95187",
 ];
 
 /// The Rust programs that show how to use `kukuri-wiring`. Releases have them since 0.3.0.

@@ -61,6 +61,7 @@ fn foreign_program_opens_what_the_releases_have_stored() {
     released::since_0_2::VERSION_0_2.check_profile(Home::foreign());
     released::since_0_2::VERSION_0_3.check_profile(Home::foreign());
     released::since_0_2::VERSION_0_4.check_profile(Home::foreign());
+    released::since_0_2::VERSION_0_5.check_profile(Home::foreign());
     released::check_backup(Home::foreign());
     released::check_owner_key(Home::foreign());
 }

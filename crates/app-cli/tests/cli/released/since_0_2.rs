@@ -73,6 +73,14 @@ pub const VERSION_0_4: Release = Release {
     ],
 };
 
+/// It adds a title and a description for `family`, and the topic `lab`, which was joined with a shared secret.
+pub const VERSION_0_5: Release = Release {
+    commit: "14f95187",
+    automatic_backup: "automatic/kukuri-3fc2c785/2027-01-05.backup",
+    files: ["573b06bdcdd9-1", "77e3888ef8cd-1", "77e3888ef8cd-2"],
+    ..VERSION_0_4
+};
+
 /// The commands whose output each of them holds beside [`ANSWERS`].
 const FURTHER_ANSWERS: [(&[&str], &str); 4] = [
     (&["file", "list", "family", "--json"], "files-family.json"),
@@ -197,6 +205,7 @@ macro_rules! tests_of {
 tests_of!(version_0_2, VERSION_0_2);
 tests_of!(version_0_3, VERSION_0_3);
 tests_of!(version_0_4, VERSION_0_4);
+tests_of!(version_0_5, VERSION_0_5);
 
 #[test]
 fn a_follower_goes_on_from_the_cursor_of_0_3() {
@@ -206,6 +215,18 @@ fn a_follower_goes_on_from_the_cursor_of_0_3() {
 #[test]
 fn a_follower_goes_on_from_the_cursor_of_0_4() {
     check_cursor(VERSION_0_4.commit);
+}
+
+#[test]
+fn a_follower_goes_on_from_the_cursor_of_0_5() {
+    check_cursor(VERSION_0_5.commit);
+}
+
+#[test]
+fn the_profile_of_0_5_keeps_the_values_of_its_shared_secret() {
+    let home = copied(Home::new(), VERSION_0_5.commit);
+    let answers: [(&[&str], &str); 1] = [(&["kv", "export", "lab"], "kv-lab.jsonl")];
+    check_answers(&home, VERSION_0_5.commit, &answers, &OF_DELIVERY);
 }
 
 fn check_cursor(release: &str) {
