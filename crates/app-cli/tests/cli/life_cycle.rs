@@ -244,6 +244,16 @@ fn slow_a_removal_without_a_sync_says_that_late_values_are_undone() {
 
 #[test]
 #[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_post_fails_if_its_own_node_learns_of_the_removal() {
+    let (mika, _mika) = owner();
+    let ken = member(&mika, "ken");
+    ok(&mika, &["topic", "remove", "family", "ken", "--yes"]);
+    says(&ken, &["post", "family", "hello?", "--wait", "15"])
+        .check(9, &["not a member of this topic any more"]);
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
 fn slow_all_devices_come_back_with_a_new_ticket() {
     let (mika, _mika) = owner();
     let laptop = member(&mika, "ken");

@@ -260,4 +260,30 @@ mod tests {
         );
         assert!(open.contains("1 message sent"), "{open}");
     }
+
+    #[test]
+    fn a_change_that_waits_gets_a_line_then_and_when_it_is_handed_over() {
+        let mut own = OwnPosts::default();
+        let [post, edit, deletion] = [1, 2, 3].map(|n| event(n).id());
+        assert!(own.record_change(edit, post, state(0, 0)));
+        assert!(!own.record_change(edit, post, state(0, 0)));
+        assert!(!own.are_handed_over());
+
+        // Only the latest change of a post is awaited.
+        assert!(own.record_change(deletion, post, state(0, 0)));
+        assert_eq!(own.changed_post(edit), None);
+        assert_eq!(own.changed_post(deletion), Some(post));
+        assert!(own.record_change(deletion, post, state(1, 1)));
+        assert!(own.are_handed_over());
+    }
+
+    #[test]
+    fn a_change_that_is_sent_at_once_gets_no_line() {
+        let mut own = OwnPosts::default();
+        let [post, edit] = [1, 2].map(|n| event(n).id());
+        assert!(!own.record_change(edit, post, state(1, 0)));
+        assert!(!own.are_handed_over());
+        assert!(!own.record_change(edit, post, state(1, 1)));
+        assert!(own.are_handed_over());
+    }
 }

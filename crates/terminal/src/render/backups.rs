@@ -444,4 +444,18 @@ mod tests {
         assert_eq!(backup_files(Some(&files)), Some(expected));
         assert_eq!(backup_files(None), None);
     }
+
+    #[test]
+    fn the_owner_keys_of_another_device_are_named_with_the_way_to_move_them() {
+        assert_eq!(owner_keys_only_on("laptop", &[]), None);
+        let topics: [TopicName; 2] = ["family", "lab"].map(|it| it.parse().expect("a name"));
+        let warning = owner_keys_only_on("laptop", &topics).expect("a warning");
+        for part in [
+            "The owner keys of #family, #lab may exist only on laptop.",
+            "There: kukuri topic owner TOPIC --output FILE",
+            "here: kukuri topic owner TOPIC --from FILE",
+        ] {
+            assert!(warning.contains(part), "{warning}");
+        }
+    }
 }

@@ -183,6 +183,9 @@ pub fn list(left: &[LeftTopicView]) -> String {
 
 #[cfg(test)]
 mod tests {
+    use kukuri_application::views::SharedTextView;
+    use kukuri_domain::{AuthorId, EventId, TopicId};
+
     use super::*;
     use crate::render::tests::topic;
 
@@ -204,7 +207,7 @@ mod tests {
     fn the_name_of_a_left_topic_is_safe_to_paste() {
         let left = LeftTopicView {
             name: "$(touch x)".parse().expect("a name"),
-            id: kukuri_domain::TopicId([0xab; 32]),
+            id: TopicId([0xab; 32]),
             is_talk: false,
             has_owner_key: false,
             is_replaced: false,
@@ -213,6 +216,26 @@ mod tests {
             description: None,
         };
         assert_eq!(list(&[left]), "id:abababab  #'$(touch x)'");
+    }
+
+    #[test]
+    fn a_left_topic_has_its_title_after_its_name() {
+        let title = SharedTextView {
+            text: "The Satos".to_owned(),
+            by: AuthorId([2; 32]).into(),
+            revision: EventId([3; 32]),
+        };
+        let left = LeftTopicView {
+            name: "family".parse().expect("a name"),
+            id: TopicId([0xab; 32]),
+            is_talk: false,
+            has_owner_key: false,
+            is_replaced: false,
+            title: Some(title.text.clone()),
+            shared_title: Some(Box::new(title)),
+            description: None,
+        };
+        assert_eq!(list(&[left]), "id:abababab  #family \"The Satos\"");
     }
 
     #[test]

@@ -192,6 +192,19 @@ it("the conversation warns of a wrong clock once every server has seen it", asyn
   expect(screen.queryByText(/clock differs/)).toBeNull();
 });
 
+it("the conversation warns of a doubted clock, unless it is known to be wrong", async () => {
+  const doubted = { ...ON, is_clock_doubted: true };
+  const { mock } = await openWith(doubted);
+  screen.getByText(/clock may be ahead/);
+  const failure = { error: { kind: "clock_differs" }, at: "2026-03-01T12:00:00.000Z" } as const;
+  const differing = { ...WORKING, state: "failing", failure } as const;
+  changeTopic(mock, FAMILY, { mailbox: { ...doubted, relays: [differing] } });
+  screen.getByText(/clock differs from the mailbox’s/);
+  expect(screen.queryByText(/clock may be ahead/)).toBeNull();
+  changeTopic(mock, FAMILY, { mailbox: ON });
+  expect(screen.queryByText(/clock may be ahead/)).toBeNull();
+});
+
 it("a post gains and loses its dot, and no hint contradicts it", async () => {
   const { mock, user } = await openWith(ON, KEN_TALK);
   const { world } = mock;

@@ -14,7 +14,15 @@ import { useDrafts } from "../../stores/writing/drafts";
 import { useLeft } from "../../stores/topics/left";
 import { useUnheard } from "../../stores/private/unheard";
 import { useView } from "../../stores/app/view";
-import { argsOf, composer, openApp, openFamily, postWith, topics } from "../../testing/app";
+import {
+  answerWith,
+  argsOf,
+  composer,
+  openApp,
+  openFamily,
+  postWith,
+  topics,
+} from "../../testing/app";
 
 const dialog = () => within(screen.getByRole("dialog"));
 const NOT_YET = "No member has received your latest change yet. Keep kukuri running.";
@@ -140,6 +148,20 @@ describe("a change that no member has heard of", () => {
     await screen.findByText(`A member of ${isolated("北村家")} has received your change.`);
     expect(topics().queryByText(/Your change has not been delivered/)).toBeNull();
     expect(screen.queryByText(/No member has received/)).toBeNull();
+  });
+
+  it("is told as in the mailbox once it is there", async () => {
+    const { user, mock, leave } = await open("北村家");
+    await leave();
+    await user.click(
+      await topics().findByRole("button", { name: /^Your change has not been delivered/ }),
+    );
+    await screen.findByText(NOT_YET);
+    const deposited = (await ipc.unheard()).map((view) => ({ ...view, is_in_mailbox: true }));
+    answerWith(mock, { "topic.unheard": () => deposited });
+    act(useUnheard.getState().refresh);
+    await screen.findByText(/^Your latest change is in the mailbox/);
+    expect(screen.queryByText(NOT_YET)).toBeNull();
   });
 
   it("is not called heard when nobody is left who could hear it", async () => {

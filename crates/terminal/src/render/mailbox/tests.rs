@@ -292,3 +292,12 @@ fn who_may_lack_messages_is_not_told_to_be_in_sync() {
         "{left_out}"
     );
 }
+
+#[test]
+fn the_page_says_that_the_clock_may_be_ahead_only_if_it_is_doubted() {
+    let sentence = "members may refuse your latest messages, because this device's clock may be ahead; switch on network time";
+    let mut mailbox = on(vec![ready("one.example")]);
+    assert!(!page_of(&mailbox).contains(sentence));
+    mailbox.is_clock_doubted = true;
+    assert!(page_of(&mailbox).contains(sentence));
+}
