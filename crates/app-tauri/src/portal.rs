@@ -6,8 +6,8 @@
 
 use gtk::{
     gio::{self, BusType, Cancellable, DBusCallFlags, DBusConnection},
-    glib::{ToVariant as _, Variant},
-    prelude::GtkSettingsExt as _,
+    glib::Variant,
+    prelude::{GtkSettingsExt as _, ToVariant as _},
 };
 
 /// How long the portal may delay the start. At a login it may have to start first.

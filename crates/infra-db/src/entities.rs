@@ -50,7 +50,7 @@ fn parameter(value: Value) -> rusqlite::Result<types::Value> {
 fn model<M: FromQueryResult>(row: &Row<'_>) -> rusqlite::Result<M> {
     let mut columns = ProxyRow::default();
     let statement: &rusqlite::Statement<'_> = row.as_ref();
-    for (column, name) in statement.column_names().into_iter().enumerate() {
+    for (column, name) in statement.column_names().enumerate() {
         let value = match row.get::<_, types::Value>(column)? {
             types::Value::Null => Value::String(None),
             types::Value::Integer(number) => number.into(),

@@ -33,7 +33,7 @@ use kukuri_ports::StoreError;
 use rusqlite::Connection;
 use rusqlite_migration::{Error, M, Migrations};
 
-use crate::error::sqlite_error;
+use crate::{error::sqlite_error, writer::erasing::labels};
 
 /// Marks the file as ours in its header ("kuku"), see `PRAGMA application_id`.
 const APPLICATION_ID: i64 = 0x6b75_6b75;
@@ -77,7 +77,9 @@ fn all() -> [M<'static>; 23] {
         M::up(m0021_own_events_by_time::SQL),
         M::up(m0022_spared_deletions::SQL),
         M::up_with_hook(m0023_entry_erasures::SQL, |conn| {
-            Ok(m0023_entry_erasures::record_earlier(conn)?)
+            m0023_entry_erasures::record_earlier(conn)?;
+            // Earlier programs left words of erased posts as labels of the search index.
+            Ok(labels::replace_all_stale(conn)?)
         }),
     ]
 }

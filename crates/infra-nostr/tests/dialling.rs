@@ -49,6 +49,7 @@ impl Server {
     }
 }
 
+#[expect(deprecated, reason = "a test needs no post-quantum key exchange")]
 fn config(allowed: &[&RelayUrl], roots: RootCertStore) -> RelaysConfig {
     let tls = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
         .with_safe_default_protocol_versions()
@@ -75,6 +76,7 @@ fn with_proxy(config: RelaysConfig, proxy: &Server) -> RelaysConfig {
 fn certify(name: &str) -> (TlsAcceptor, RootCertStore) {
     let made = rcgen::generate_simple_self_signed([name.to_owned()]).expect("a certificate");
     let key = PrivatePkcs8KeyDer::from(made.signing_key.serialize_der());
+    #[expect(deprecated, reason = "a test needs no post-quantum key exchange")]
     let config = ServerConfig::builder_with_provider(Arc::new(ring::default_provider()))
         .with_safe_default_protocol_versions()
         .expect("versions")

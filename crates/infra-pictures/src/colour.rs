@@ -83,10 +83,8 @@ pub(crate) fn parse(icc: &[u8]) -> Option<ColorProfile> {
     let mut icc = (icc.len() <= PROFILE_BYTES_MAX).then(|| icc.to_vec())?;
     let (count, table) = icc.get_mut(TAG_COUNT_AT..)?.split_first_chunk_mut::<4>()?;
     let mut unseen = COLOUR_TAGS.to_vec();
-    for tag in table
-        .chunks_exact_mut(12)
-        .take(u32::from_be_bytes(*count) as usize)
-    {
+    let (tags, _) = table.as_chunks_mut::<12>();
+    for tag in tags.iter_mut().take(u32::from_be_bytes(*count) as usize) {
         match unseen.iter().position(|name| tag.starts_with(name)) {
             Some(at) => _ = unseen.swap_remove(at),
             None => tag[..4].fill(0),

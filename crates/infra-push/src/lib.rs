@@ -99,7 +99,7 @@ impl WebPush {
                 .ok()
         };
         let key = decode(&form.p256dh).and_then(|key| p256::PublicKey::from_sec1_bytes(&key).ok());
-        let auth = decode(&form.auth).and_then(Auth::from_exact_iter);
+        let auth = decode(&form.auth).and_then(|bytes| Auth::try_from(bytes).ok());
         let (key, auth) = key
             .zip(auth)
             .ok_or_else(|| refused("its keys are malformed"))?;
@@ -215,7 +215,7 @@ fn unavailable(error: &(dyn Error + 'static)) -> PushError {
 #[async_trait]
 impl PushService for WebPush {
     fn public_key(&self) -> String {
-        let point = self.key.verifying_key().to_encoded_point(false);
+        let point = self.key.verifying_key().to_sec1_point(false);
         BASE64URL_NOPAD.encode(point.as_bytes())
     }
 

@@ -40,7 +40,7 @@ fn decode(text: &str) -> Vec<u8> {
 /// Decrypts as the browser does.
 fn decrypt(body: Vec<u8>) -> Vec<u8> {
     let secret = p256::SecretKey::from_slice(&decode(BROWSER_SECRET)).expect("a key");
-    let auth = Auth::from_exact_iter(decode(AUTH)).expect("16 bytes");
+    let auth = Auth::try_from(decode(AUTH)).expect("16 bytes");
     web_push_native::decrypt(body, &secret, &auth).expect("it is for this browser")
 }
 
@@ -52,6 +52,7 @@ fn subscription(endpoint: &str) -> PushForm {
     }
 }
 
+#[expect(deprecated, reason = "a test needs no post-quantum key exchange")]
 fn sender(secret: u8, allows_loopback: bool) -> WebPush {
     let provider = Arc::new(rustls::crypto::ring::default_provider());
     let tls = rustls::ClientConfig::builder_with_provider(provider)

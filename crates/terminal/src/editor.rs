@@ -191,7 +191,7 @@ fn print_plainly(messages: &sync_mpsc::Receiver<String>) {
 fn line_of(signal: io::Result<Signal>) -> Typed {
     match signal {
         Ok(Signal::Success(line)) => Typed::Line(line),
-        Ok(Signal::CtrlC) => Typed::Interrupt,
+        Ok(Signal::CtrlC(_)) => Typed::Interrupt,
         // Ctrl-D, an end that was asked for, or the terminal is gone.
         Ok(_) | Err(_) => Typed::End,
     }

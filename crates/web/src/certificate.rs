@@ -15,7 +15,7 @@ use rcgen::{CertificateParams, DnType, ExtendedKeyUsagePurpose, KeyPair};
 use rustls::{
     CertificateError, RootCertStore,
     client::verify_server_cert_signed_by_trust_anchor,
-    crypto::ring,
+    crypto::{CryptoProvider, ring},
     pki_types::{CertificateDer, PrivateKeyDer, UnixTime, pem::PemObject as _},
     server::{ClientHello, ParsedCertificate, ResolvesServerCert},
     sign::CertifiedKey,
@@ -111,12 +111,11 @@ impl Certificate {
     }
 
     pub(crate) fn acceptor(self: Arc<Self>) -> TlsAcceptor {
-        let config =
-            rustls::ServerConfig::builder_with_provider(Arc::new(ring::default_provider()))
-                .with_safe_default_protocol_versions()
-                .expect("ring has the default versions")
-                .with_no_client_auth()
-                .with_cert_resolver(self);
+        let config = rustls::ServerConfig::builder_with_provider(Arc::new(crypto()))
+            .with_safe_default_protocol_versions()
+            .expect("ring has the default versions")
+            .with_no_client_auth()
+            .with_cert_resolver(self);
         TlsAcceptor::from(Arc::new(config))
     }
 
@@ -184,8 +183,16 @@ fn read(chain_file: &Path, key_file: &Path) -> Result<Arc<CertifiedKey>, Browser
     }
     let key = PrivateKeyDer::from_pem_slice(&read_pem(key_file)?);
     let key = key.map_err(|error| unusable(key_file, &error))?;
-    let pair = CertifiedKey::from_der(chain, key, &ring::default_provider());
+    let pair = CertifiedKey::from_der(chain, key, &crypto());
     Ok(Arc::new(pair.map_err(|error| unusable(key_file, &error))?))
+}
+
+#[expect(
+    deprecated,
+    reason = "the other provider would be a second library in C"
+)]
+fn crypto() -> CryptoProvider {
+    ring::default_provider()
 }
 
 /// A certificate and its key, as PEM.

@@ -72,8 +72,11 @@ const test = base.extend<{ node: FalseNode }>({
   },
 });
 
+/** The options of `fetch` that can be handed into the page. */
+type Asking = Omit<RequestInit, "body" | "signal"> & { body?: string };
+
 /** What the page gets. The body is null if it fails. */
-const ask = (page: Page, { id }: { id: string }, path: string, options: RequestInit = {}) =>
+const ask = (page: Page, { id }: { id: string }, path: string, options: Asking = {}) =>
   page.evaluate(
     async ([address, options]) => {
       const answer = await fetch(address, options);

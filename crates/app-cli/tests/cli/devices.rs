@@ -287,7 +287,7 @@ fn slow_a_code_on_a_screen_gives_the_account_only_after_a_yes() {
         let guest = Home::new();
         let file = guest.beside("code");
         std::fs::write(&file, screen).expect("written");
-        let mut accepting = Running::start(guest.kukuri(&["device", "accept"]).arg(&file));
+        let accepting = Running::start(guest.kukuri(&["device", "accept"]).arg(&file));
         let question = terminal.wait_for("Allow it? [y/N] ");
         terminal.press(answer);
         let said = accepting.end();

@@ -246,7 +246,7 @@ fn slow_a_newcomer_reads_no_value_that_its_writer_deleted_or_that_has_expired() 
     for key in ["code", "colour"] {
         ok(&server, &["kv", "delete", "shed", key]);
     }
-    let has_expired = || says(&server, &["kv", "get", "shed", "token"]).code != 0;
+    let has_expired = || says(&server, &["kv", "get", "shed", "token"]).code != Some(0);
     until("the token has expired", has_expired);
 
     let newcomer = named("newcomer");

@@ -172,7 +172,7 @@ impl Item {
     fn icon(&self, side: u8) -> Icon {
         let mut data = self.picture.with_count(side.into(), self.said.count);
         // From RGBA to ARGB.
-        for point in data.chunks_exact_mut(4) {
+        for point in data.as_chunks_mut::<4>().0 {
             point.rotate_right(1);
         }
         Icon {

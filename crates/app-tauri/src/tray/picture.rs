@@ -118,7 +118,7 @@ fn draw(points: &mut [u8], side: usize, count: u32) {
         };
         for y in top + row * scale..top + (row + 1) * scale {
             let begin = (y * side + left + column * scale) * 4;
-            for point in points[begin..begin + scale * 4].chunks_exact_mut(4) {
+            for point in points[begin..begin + scale * 4].as_chunks_mut::<4>().0 {
                 point.copy_from_slice(&colour);
             }
         }

@@ -687,7 +687,7 @@ impl TopicHandle {
         let next = |last: u64| next_own_at(UnixMs(last), now);
         let last = self
             .last_own_at
-            .fetch_update(Ordering::AcqRel, Ordering::Acquire, |last| {
+            .try_update(Ordering::AcqRel, Ordering::Acquire, |last| {
                 Some(next(last).0)
             })
             // The update cannot fail, because its closure always returns `Some`.

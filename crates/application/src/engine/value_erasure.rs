@@ -63,5 +63,5 @@ impl TopicHandle {
 }
 
 fn key_of(device: PeerId) -> EntryKey {
-    EntryKey::new(&format!(".kukuri/erases/{device}")).expect("an endpoint id is short")
+    EntryKey::new(format!(".kukuri/erases/{device}")).expect("an endpoint id is short")
 }

@@ -104,15 +104,15 @@ fn find_dashes(command: &mut Command) -> Vec<Option<Dash<'_>>> {
 }
 
 fn text(argument: Option<&mut String>) -> Option<Dash<'_>> {
-    argument.filter(|it| is_dash(it)).map(Dash::Text)
+    argument.filter(is_dash).map(Dash::Text)
 }
 
 fn file(argument: Option<&mut PathBuf>) -> Option<Dash<'_>> {
-    argument.filter(|it| is_dash(it)).map(Dash::File)
+    argument.filter(is_dash).map(Dash::File)
 }
 
 fn own<'a>(argument: Option<&impl AsRef<Path>>) -> Option<Dash<'a>> {
-    argument.filter(|it| is_dash(it)).map(|_| Dash::Own)
+    argument.filter(is_dash).map(|_| Dash::Own)
 }
 
 fn is_dash(argument: &impl AsRef<Path>) -> bool {

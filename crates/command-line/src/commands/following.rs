@@ -95,7 +95,7 @@ pub(super) async fn run<P: Position>(
             biased;
             failure = until_ended(console, &guard) => Some(Err(failure)),
             () = asked_to_hand_over(&access) => None,
-            ended = Box::pin(following) => Some(ended).filter(|_| !access.is_lost()),
+            ended = Box::pin(following) => (!access.is_lost()).then_some(ended),
         };
         if let Some(ended) = ended {
             let finished = outlet.close().await;

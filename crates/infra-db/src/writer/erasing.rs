@@ -4,7 +4,7 @@
 //! of its pages, where it would only mark them as deleted. The `labels` of those pages lose them too. And the write-ahead
 //! log is emptied. Must never decide which events go.
 
-mod labels;
+pub(crate) mod labels;
 mod neighbours;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -39,7 +39,7 @@ async fn post_for_ever(home: &Path) {
     let db = open(home).await.expect("opens");
     let start = db.count(TOPIC).await.expect("countable");
     let post = async |poster: u64| {
-        for i in 0.. {
+        for i in 0..u64::MAX {
             let at = UnixMs(NOW.0 + start + i);
             let event = contract::event(poster, &format!("post {start} {i}"), at);
             let id = event.id();
@@ -92,12 +92,12 @@ async fn rotate_for_ever(home: &Path) {
     let (group, found) = contract::founded(1, NOW);
     let groups = db.groups().await.expect("readable").into_iter();
     let mut last = groups.flat_map(|group| group.statements).last();
-    for number in 0.. {
+    for number in (1..=250).cycle() {
         let (parent, brought) = match &last {
             Some(last) => (last.id(), None),
             None => (found.id(), Some(found.clone())),
         };
-        let (epoch, secret) = contract::epoch(group, parent, [number % 250 + 1; 32]);
+        let (epoch, secret) = contract::epoch(group, parent, [number; 32]);
         let change = GroupChange {
             statements: brought.into_iter().chain([epoch.clone()]).collect(),
             learned: vec![secret],

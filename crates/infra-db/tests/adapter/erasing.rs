@@ -2,7 +2,12 @@
 
 use std::{fs, io, ops::Range, path::Path, sync::Arc};
 
-use kukuri_domain::{UnixMs, VerifiedEvent, event::Draft, search::SearchQuery};
+use kukuri_domain::{
+    EntryKey, EntryValue, Hlc, UnixMs, VerifiedEvent,
+    entry::{Erasure, LOST_KEPT_MS},
+    event::Draft,
+    search::SearchQuery,
+};
 use kukuri_infra_db::{Database, DatabaseCopy};
 use kukuri_ports::{
     Erasing as _, EventLog as _, EventStore as _, Origin, SecretBytes, StoreError, Timeline as _,
@@ -158,7 +163,6 @@ async fn an_erased_code_does_not_stay_as_a_label_of_the_search_index() {
     };
     let erased = Vec::from_iter((0..codes.len()).filter(|n| is_label(&codes[*n])));
     assert!(erased.len() >= 4, "{labels:?}");
-    // One at a time, because only the first erasing checks all labels.
     for n in &erased {
         let deletion = sign(Draft::deletion(&lobby, &[(posts[*n].id(), 1)], NOW));
         let stored = db.commit(TOPIC, vec![deletion], Origin::Peer).await;
@@ -180,6 +184,70 @@ async fn an_erased_code_does_not_stay_as_a_label_of_the_search_index() {
         let expected = usize::from(!erased.contains(&n));
         assert_eq!(found.expect("searched").len(), expected, "{code}");
     }
+}
+
+#[tokio::test]
+async fn the_upgrade_replaces_a_label_that_an_erased_code_has_left() {
+    let lobby = "lobby".parse().expect("a name");
+    let codes = (0..900).map(|n| (1_000_000_007 + n * 9_999_991_u64).to_string());
+    let posts = Vec::from_iter(codes.map(|code| sign(Draft::post(&lobby, &code, NOW))));
+    let home = home();
+    let path = home.path().join("kukuri.db");
+    let clock = Arc::new(ManualClock::new(NOW));
+    let db = open_without_user(home.path(), u64::MAX, clock.clone()).await;
+    let stored = db.commit(TOPIC, posts.clone(), Origin::Peer).await;
+    stored.expect("stored");
+    indexed(&db).await;
+    let labels = list_labels(home.path());
+    let label = labels.iter().find(|it| it.len() >= 5).expect("a long one");
+    let post = posts.iter().find(|it| it.content().starts_with(label));
+    let deletion = Draft::deletion(&lobby, &[(post.expect("its code").id(), 1)], NOW);
+    change(&path, "CREATE TABLE earlier AS SELECT * FROM terms_idx");
+    let stored = db.commit(TOPIC, vec![sign(deletion)], Origin::Peer).await;
+    stored.expect("stored");
+    clock.set(LATER);
+    erase_all(&db).await.expect("erased");
+    db.close().await.expect("closed");
+    change(
+        &path,
+        "UPDATE terms_idx SET term = e.term FROM earlier e
+             WHERE e.segid = terms_idx.segid AND e.pgno = terms_idx.pgno;
+         DROP TABLE earlier; DROP TABLE entry_erasures; PRAGMA user_version = 22",
+    );
+    assert!(list_labels(home.path()).contains(label));
+
+    let db = open_later(home.path()).await;
+    assert!(!list_labels(home.path()).contains(label));
+    db.check_integrity().await.expect("sound");
+}
+
+#[tokio::test]
+async fn a_value_that_an_earlier_program_has_stored_is_erased_after_the_upgrade() {
+    let lobby = "lobby".parse().expect("a name");
+    let key = EntryKey::new("code").expect("a key");
+    let write = |value: Option<&EntryValue<'_>>, ms| {
+        let clock = Hlc { ms, counter: 0 };
+        Draft::entry(&lobby, &key, value, clock, None)
+    };
+    let long_ago = NOW.0 - LOST_KEPT_MS;
+    let writes = vec![
+        sign(write(Some(&EntryValue::Text(MARK.into())), long_ago)),
+        sign(write(None, NOW.0).erasing(Some(Erasure::Later))),
+    ];
+    let home = home();
+    let db = open(home.path()).await.expect("opens");
+    let stored = db.commit(TOPIC, writes, Origin::Peer).await;
+    stored.expect("stored");
+    db.close().await.expect("closed");
+    change(
+        &home.path().join("kukuri.db"),
+        "DELETE FROM erase_queue; DROP TABLE entry_erasures; PRAGMA user_version = 22",
+    );
+    assert!(count_in_files(home.path(), MARK) > 0);
+
+    let db = open_later(home.path()).await;
+    erase_all(&db).await.expect("erased");
+    assert_eq!(count_in_files(home.path(), MARK), 0);
 }
 
 #[tokio::test]

@@ -102,7 +102,7 @@ fn is_direct(server: &Url, exceptions: &str) -> bool {
     let matcher = Matcher::builder()
         .all("http://proxy")
         .no(exceptions)
-        .build();
+        .build_lossy();
     let is_listed = format!("https://{host}")
         .parse()
         .is_ok_and(|uri| matcher.intercept(&uri).is_none());

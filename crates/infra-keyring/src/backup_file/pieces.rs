@@ -41,7 +41,7 @@ pub(super) fn sealed_bytes(bytes: u64) -> u64 {
 impl Pieces {
     pub(super) fn new(key: &Zeroizing<[u8; 32]>, section: Section, bytes: u64) -> Self {
         Self {
-            cipher: XChaCha20Poly1305::new((&*key).into()),
+            cipher: XChaCha20Poly1305::new((&**key).into()),
             section,
             bytes,
             number: 0,

@@ -440,6 +440,7 @@ mod tests {
                 losses: true,
                 exports,
             };
+            let operation = operation.clone();
             assert_eq!(known.has(&TopicEvent::Operation { operation }), exports);
         }
     }

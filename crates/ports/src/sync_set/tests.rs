@@ -2,7 +2,7 @@ use std::collections::BTreeSet;
 
 use kukuri_domain::entry::LOST_KEPT_MS;
 use proptest::prelude::*;
-use rand::{RngExt as _, SeedableRng as _, rngs::StdRng};
+use rand::{SeedableRng as _, rngs::StdRng};
 
 use super::{sum::Sum, *};
 

@@ -60,10 +60,9 @@ fn a_removed_member_is_locked_out() {
         (world.nodes[4].follows.len(), world.nodes[4].sends_in),
         (0, None)
     );
-    for node in 0..4 {
-        let follows = world.nodes[node].follows.iter();
+    for (node, member) in world.nodes[..4].iter().enumerate() {
         assert!(
-            follows.clone().all(|epoch| Some(epoch.id) != before),
+            member.follows.iter().all(|epoch| Some(epoch.id) != before),
             "{node}"
         );
     }

@@ -43,6 +43,7 @@ pub fn family() -> TopicName {
     "family".parse().expect("a name")
 }
 
+#[expect(deprecated, reason = "a test needs no post-quantum key exchange")]
 pub fn trusting(roots: RootCertStore) -> ClientConfig {
     ClientConfig::builder_with_provider(Arc::new(rustls::crypto::ring::default_provider()))
         .with_safe_default_protocol_versions()

@@ -266,7 +266,7 @@ impl RendezvousPoint {
 
     async fn keep_searching(&self, source: &dyn PeerSource) {
         let mut seen = BTreeSet::new();
-        for count in 0.. {
+        for count in 0..usize::MAX {
             let priority = if count < FOREGROUND_SEARCHES {
                 Priority::foreground()
             } else {

@@ -175,8 +175,8 @@ impl Reply {
 
 fn decode_response(response: &[u8], sender: Ipv4Addr) -> Option<Response> {
     let nodes = string_of(response, b"nodes").unwrap_or_default();
-    let nodes = nodes.chunks_exact(COMPACT_NODE_BYTES).take(NODES_MAX);
-    let nodes = nodes.filter_map(decode_node);
+    let (nodes, _) = nodes.as_chunks();
+    let nodes = nodes.iter().take(NODES_MAX).filter_map(decode_node);
     let nodes = nodes.filter(|node| may_name(sender, *node.address.ip()));
     let token = string_of(response, b"token").filter(|token| token.len() <= TOKEN_BYTES_MAX);
     Some(Response {
@@ -194,7 +194,7 @@ fn may_name(sender: Ipv4Addr, named: Ipv4Addr) -> bool {
 }
 
 /// Returns `None` for an address at which no single node can be.
-fn decode_node(compact: &[u8]) -> Option<Contact> {
+fn decode_node(compact: &[u8; COMPACT_NODE_BYTES]) -> Option<Contact> {
     let (id, rest) = compact.split_first_chunk::<20>()?;
     let (ip, port) = rest.split_first_chunk::<4>()?;
     let ip = Ipv4Addr::from(*ip);

@@ -101,8 +101,8 @@ async fn a_deletion_erases_its_authors_earlier_writes_in_any_order(
     }
     erase_after(store, clock, ERASED_AFTER_MS).await;
     assert_eq!(left(store, TOPIC, &writes).await, [Whole; 7]);
-    let served = store.get_live(TOPIC, ids(&writes), usize::MAX).await;
-    assert_eq!(served.expect("read").0.len(), 4);
+    let served = store.get_live(TOPIC, ids(&writes)).await;
+    assert_eq!(served.expect("read").len(), 4);
 
     erase_after(store, clock, HOUR_MS).await;
     // No peer brings them back.

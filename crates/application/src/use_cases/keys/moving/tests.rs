@@ -64,7 +64,7 @@ impl Fuse {
     async fn moment(&self) {
         let left = self
             .0
-            .fetch_update(Ordering::Relaxed, Ordering::Relaxed, |n| n.checked_sub(1));
+            .try_update(Ordering::Relaxed, Ordering::Relaxed, |n| n.checked_sub(1));
         if left.is_err() {
             future::pending::<()>().await;
         }

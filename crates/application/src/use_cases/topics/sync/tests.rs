@@ -290,7 +290,7 @@ async fn a_member_who_never_stops_writing_does_not_keep_it_incomplete() {
     hub.set_dial_delay(Duration::from_millis(300));
     ann.put("old", "1").await;
     let writing = async {
-        for key in 0.. {
+        for key in 0..u64::MAX {
             ann.put(&format!("new/{key}"), "1").await;
             sleep(Duration::from_millis(200)).await;
         }
