@@ -2764,7 +2764,7 @@ export type PairedLinesView = {
 export type PairingOffer = {
   /** The operation that waits. */
   operation: number;
-  /** The ticket. It is a secret: the first device that uses it gets the user's account. */
+  /** The ticket. It is a secret: unless the pairing asks, the first device that uses it gets the user's account. */
   ticket: string;
   /** When the ticket expires. */
   expires_at: string;
@@ -3022,6 +3022,8 @@ export type ProgressView = {
   done: number;
   /** How many the step has. */
   total: number;
+  /** The three words that both devices of a pairing show, while the user can compare them. */
+  words?: string;
 };
 
 /** A browser's subscription to notifications (RFC 8030). */
@@ -3844,7 +3846,7 @@ export type StatusView = {
 };
 
 /** A step of a backup, a restore, a pairing or an export. */
-export type Step = "waiting" | "copying" | "writing" | "checking" | "restoring" | "adding" | "topics" | "exporting";
+export type Step = "waiting" | "copying" | "writing" | "checking" | "restoring" | "asking" | "adding" | "topics" | "exporting";
 
 /** A device that its person has removed from one topic, and that can still read another. */
 export type StillInView = {
@@ -4583,15 +4585,17 @@ export type Requests = {
   "mute": { args: { author: AuthorId }; result: boolean };
   /** The muted authors. */
   "muted": { args: Record<string, never>; result: Array<AuthorView> };
+  /** Allows the new device about which a pairing asks now. It does nothing at any other step. */
+  "operation.allow": { args: { id: number }; result: null };
   /** Asks an operation to stop and undo its work. It may still succeed if it was about to finish. */
   "operation.cancel": { args: { id: number }; result: null };
   /** The result of an operation; `None` while it runs. */
   "operation.result": { args: { id: number }; result: OperationResult | null };
   /**
-   * Makes a ticket with which another device joins this person's account, and waits ten minutes for that device. Any
-   * earlier ticket ends. The device is limited unless `kind` says otherwise.
+   * Like `pairing.start`, for a ticket that is shown on a screen. When a device uses it, the operation reaches the
+   * step `asking`, and gives nothing until `operation.allow` is called.
    */
-  "pairing.start": { args: { kind: DeviceKind | null }; result: PairingOffer };
+  "pairing.show": { args: { kind: DeviceKind }; result: PairingOffer };
   /** Who is connected in this topic, or in any. */
   "peers": { args: { topic: TopicRef | null }; result: Array<PeerView> };
   /** What a person says about themselves, and which topics the reader shares with them. */
@@ -4969,9 +4973,10 @@ export const METHODS: readonly string[] = [
   "mark_read",
   "mute",
   "muted",
+  "operation.allow",
   "operation.cancel",
   "operation.result",
-  "pairing.start",
+  "pairing.show",
   "peers",
   "person",
   "photo.list",
