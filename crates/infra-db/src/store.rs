@@ -82,7 +82,6 @@ mod tests {
             entries::WRITES,
             entries::OWN_WRITES,
             entries::EXPIRED,
-            entries::WON_BY,
             entries::CLOCK,
             log::DATED_AHEAD,
             timeline::LAST_POST,

@@ -78,7 +78,7 @@ fn a_second_device_is_the_same_person_from_then_on() {
     accepted.check(0, &[]);
     assert!(accepted.out.contains("you are mika"), "{accepted:?}");
     let added = adding.end();
-    added.check(0, &["do not show it to anyone"]);
+    added.check(0, &["so keep it secret"]);
     assert!(added.out.contains("as a limited device"), "{added:?}");
 
     let pubkey = |home: &Home| json_of(home, &["identity", "show"])["pubkey"].clone();

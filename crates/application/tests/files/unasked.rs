@@ -179,7 +179,7 @@ async fn deleted_and_overwritten_values_stay_and_are_fetched_only_on_request() {
         ttl_ms: None,
         only_if: None,
     };
-    let written = ann.client.write_entries(home(), vec![deletion]).await;
+    let written = bob.client.write_entries(home(), vec![deletion]).await;
     written.expect("deleted");
     settle().await;
     assert!(ann.has(deleted) && bob.has(deleted));
@@ -192,6 +192,20 @@ async fn deleted_and_overwritten_values_stay_and_are_fetched_only_on_request() {
     );
     cat.fetch(home(), old).await;
     cat.fetch(home(), deleted).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_file_of_a_value_is_erased_after_its_writers_own_deletion() {
+    let world = World::default();
+    let [ann, bob] = world.family(FileSettings::default()).await;
+    let scan = ann.put("scan", &bytes(1, KIB)).await;
+    settle().await;
+    assert!(bob.has(scan));
+    let deletion = EntryWrite::delete("scan".parse().expect("a key"));
+    let written = ann.client.write_entries(home(), vec![deletion]).await;
+    written.expect("deleted");
+    tokio::time::sleep(std::time::Duration::from_secs(23 * 60)).await;
+    assert!(!ann.has(scan) && !bob.has(scan));
 }
 
 #[tokio::test(start_paused = true)]

@@ -85,7 +85,8 @@ pub(super) const OWN_WRITES: &str = "
     WHERE w.topic = ?1 AND w.key = ?2
     ORDER BY w.ms DESC, w.counter DESC, w.author DESC, w.id DESC";
 
-pub(super) const WON_BY: &str = "
+/// Goes through the keys of a topic, and only in one from which this device has removed somebody.
+const WON_BY: &str = "
     SELECT n.key, e.received_at FROM entries n CROSS JOIN events e ON e.id = n.id
     WHERE n.topic = ?1 AND e.author = ?2 AND e.received_at >= ?3
     ORDER BY n.key";

@@ -83,7 +83,7 @@ async fn the_database_of_a_newer_program_is_refused() {
     let home = home();
     make(home.path()).await;
     let path = home.path().join("kukuri.db");
-    change(&path, "PRAGMA user_version = 23");
+    change(&path, "PRAGMA user_version = 24");
     let bytes = fs::read(&path).expect("readable");
     for opened in [open(home.path()).await, open_read_only(home.path()).await] {
         let error = opened.err().expect("it is refused");
@@ -91,8 +91,8 @@ async fn the_database_of_a_newer_program_is_refused() {
             matches!(
                 error,
                 StoreError::NewerSchema {
-                    found: 23,
-                    known: 22
+                    found: 24,
+                    known: 23
                 }
             ),
             "{error}"

@@ -259,9 +259,13 @@ async fn what_is_too_large_or_too_often_is_refused() {
         .body("x".repeat(2_000));
     assert_eq!(status(long).await, 413);
     let upload = site.request(Method::PUT, "/api/files?name=a&purpose=post", &browser);
-    let upload = upload.header(header::CONTENT_LENGTH, 5_u64 << 30).body("x");
-    let refused = json_of(upload.send().await.expect("an answer")).await;
-    assert_eq!(refused["error"]["code"], "file_too_large");
+    let mut stream = send_head(upload.header(header::CONNECTION, "close"), 5 << 30).await;
+    let mut refused = String::new();
+    stream
+        .read_to_string(&mut refused)
+        .await
+        .expect("an answer");
+    assert!(refused.contains(r#""code":"file_too_large""#), "{refused}");
     assert!(!site.folder.path().join("web").exists());
     assert_eq!(
         status(site.request(Method::POST, "/api", &browser).body("{")).await,

@@ -189,11 +189,11 @@ export function Feed(props: FeedProps) {
     overscan: isDrawn ? OVERSCAN : 0,
     // Near enough for the first rows to be those that stay.
     initialRect: { width: window.innerWidth, height: window.innerHeight - HEAD_PX },
-    initialOffset: (): number => {
+    initialOffset: (feed): number => {
       const { anchor, divider: first } = begin.current;
       const at = indexOf(anchor?.id ?? first?.before);
-      const end = virtualizer.getTotalSize() - window.innerHeight + HEAD_PX;
-      return Math.max(0, Math.min(virtualizer.measurementsCache[at]?.start ?? end, end));
+      const end = feed.getTotalSize() - window.innerHeight + HEAD_PX;
+      return Math.max(0, Math.min(feed.measurementsCache[at]?.start ?? end, end));
     },
     paddingStart: 32,
     paddingEnd: 4,

@@ -106,7 +106,8 @@ async fn a_deletion_erases_its_authors_earlier_writes_in_any_order(
 
     erase_after(store, clock, HOUR_MS).await;
     // No peer brings them back.
-    put(store, TOPIC, &writes, Origin::Peer).await;
+    let again = store.commit(TOPIC, writes.to_vec(), Origin::Peer).await;
+    assert!(again.expect("stored").iter().all(|commit| !commit.is_new));
     let expected = [Row, Row, Whole, Row, Whole, Whole, Whole];
     assert_eq!(left(store, TOPIC, &writes).await, expected);
     assert_eq!(history(store).await, ["", "third", "", "his"]);

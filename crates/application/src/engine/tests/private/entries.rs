@@ -176,6 +176,7 @@ async fn a_newcomer_gets_another_members_deleted_value_but_not_the_deleters_own(
     sleep(Duration::from_secs(5)).await;
     put(&at_a, "s3cret", None).await;
     assert_eq!(delete(&at_a).await, Some(Erasure::AtOnce));
+    sleep(Duration::from_secs(1)).await;
 
     let c = finding(&hub, 3, &[1]);
     let ticket = invite(&at_a, true).await;
