@@ -24,11 +24,15 @@ configure({
  * would match all its default rules again for each element of each query.
  */
 const computeStyle = window.getComputedStyle.bind(window);
+// Only an element in the document has a style. No query finds one in a closed shadow tree.
+const host = document.documentElement.appendChild(document.createElement("div"));
+const samples = host.attachShadow({ mode: "closed" });
 const styles = new Map<string, CSSStyleDeclaration>();
 window.getComputedStyle = (element: Element): CSSStyleDeclaration => {
   const attributes = ["type", "hidden", "open", "style"].map((name) => element.getAttribute(name));
   const key = JSON.stringify([element.tagName, ...attributes]);
-  const style = styles.get(key) ?? computeStyle(element.cloneNode(false) as Element);
+  const style =
+    styles.get(key) ?? computeStyle(samples.appendChild(element.cloneNode() as Element));
   styles.set(key, style);
   return style;
 };

@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import { INTERFACE } from "../../src/ipc/bindings";
 
 /** The number, and the hash of the bindings for which it was last considered. */
-const CONSIDERED = { interface: 1, bindings: "6b3bd2da8cb6a0fb" };
+const CONSIDERED = { interface: 1, bindings: "5edf1fec4510e5cb" };
 
 const ADVICE =
   "The bindings have changed. Pages of earlier releases must go on working, so only add to them. " +

@@ -382,7 +382,7 @@ describe("deleting", () => {
     const app = await openEntries();
     rowOf("channel").focus();
     await app.user.keyboard("{Delete}");
-    expect(await screen.findByRole("dialog")).toHaveTextContent(/Delete .*channel.*\?.*30 days/);
+    expect(await screen.findByRole("dialog")).toHaveTextContent(/Delete .*channel.*\?.*will be erased/);
     expect(dialog().getByRole("button", { name: "Cancel" })).toHaveFocus();
     await app.user.click(dialog().getByRole("button", { name: "Delete the key" }));
     await waitFor(() => {

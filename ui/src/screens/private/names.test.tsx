@@ -98,6 +98,7 @@ describe.each([NAME, "@ken"])("the name %s", (name) => {
         act(() => {
           applyBatch({ events: [], named: name });
         });
+        await user.type(await screen.findByDisplayValue(name), "{Enter}");
       }
       const isJoined = () => [...mock.world.topics.values()].some((one) => one.name === name);
       const anyway = await screen.findByRole("button", { name: "Join the public topic" });
