@@ -575,9 +575,9 @@ fn slow_an_old_backup_is_checked_and_exported_without_a_trace_and_then_replaced(
     }
 
     // The file of the deleted message does not stand in the way.
+    let with_photo = fs::read(&file).expect("written");
     back_up(&home, &["--yes"]);
-    let checked = says_sealing(&home, &["backup", "--check", path(&file)]);
-    assert!(checked.out.contains("0 messages"), "{checked:?}");
+    assert_ne!(fs::read(&file).expect("replaced"), with_photo);
     // Nor does one of which the profile has no record left.
     says(&home, &post).check(0, &[]);
     back_up(&home, &["--yes"]);

@@ -281,7 +281,7 @@ fn slow_a_code_on_a_screen_gives_the_account_only_after_a_yes() {
     let laptop = Home::new();
     says(&laptop, &["topic", "create", "family"]).check(0, &[]);
     let _laptop = up(&laptop);
-    for (answer, code, expected_topics) in [("\r", 9, vec![]), ("y\r", 0, vec!["family"])] {
+    for (answer, code) in [("\r", 9), ("y\r", 0)] {
         let mut terminal = Terminal::start(&mut laptop.kukuri(&["device", "add", "--full"]));
         let screen = terminal.wait_for("waiting for the other device");
         let guest = Home::new();
@@ -296,6 +296,7 @@ fn slow_a_code_on_a_screen_gives_the_account_only_after_a_yes() {
         assert_eq!(words.split(' ').count(), 3, "{question}");
         said.check(code, &[&format!("Its three words are: {words}")]);
         assert_eq!(terminal.end(), Some(code));
-        assert_eq!(topics(&guest), expected_topics);
+        let listed = says(&guest, &["topic", "list"]);
+        assert_eq!(listed.out.contains("family"), code == 0, "{listed:?}");
     }
 }

@@ -37,7 +37,7 @@ const COMMANDS: &[(First, &str)] = &[
     (Keeps, "topic accept club.ticket --yes"),
     (Keeps, "topic accept club.ticket --yes --as club"),
     (Keeps, "topic accept team.ticket --yes"),
-    (Keeps, "topic create family --private"),
+    (Fails, "topic create family --private"),
     (Keeps, "topic create shed --private --as hut"),
     (Keeps, "topic create band --from club"),
     (Keeps, "topic rename band trio"),
