@@ -51,6 +51,7 @@ pub(crate) mod requests;
 pub(crate) mod resending;
 pub(crate) mod reserve;
 pub(crate) mod reserved_keys;
+mod rights;
 mod roster;
 pub(crate) mod second_clock;
 mod sources;

@@ -14,7 +14,7 @@ use std::{
 use kukuri_domain::{EventId, Hlc, SignedEvent, VerifiedEvent, timer::Timer};
 
 use crate::{
-    engine::{lock, repairs::Rights},
+    engine::{lock, rights::Rights},
     ports::TopicBook,
 };
 

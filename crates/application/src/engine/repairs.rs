@@ -33,6 +33,7 @@ use super::{
     handle::{PostError, TopicHandle},
     members,
     reserved_keys::{NOTICE_KEY, OFFER_KEY},
+    rights::Rights,
 };
 use crate::{
     ports::{GroupChange, RecordKey, StoredEntry},
@@ -63,27 +64,6 @@ const COMPARE_EVERY: Duration = Duration::from_secs(1);
 
 /// The pause after a failure, such as a full disk.
 const RETRY_AFTER: Duration = Duration::from_secs(60);
-
-/// What the membership log says about the writers of a private topic.
-#[derive(Default)]
-pub(super) struct Rights {
-    /// The people whose title and description count.
-    editors: Vec<AuthorId>,
-    /// The members whose title and description do not count. Empty unless this device is an admin's.
-    plain: BTreeSet<AuthorId>,
-    removals: Vec<RemovalView>,
-    /// The removals that this device has made, each with its time from [`REMOVED_HERE`].
-    removed_here: Vec<(RemovalView, UnixMs)>,
-}
-
-impl Rights {
-    /// Whether it is this device's duty to undo the write, because it came after a removal.
-    fn is_late(&self, write: &StoredEntry) -> bool {
-        self.removed_here.iter().any(|(removal, since)| {
-            write.received_at >= *since && removal.precedes(&write.event, write.received_at)
-        })
-    }
-}
 
 impl TopicHandle {
     /// Repairs entries for as long as the topic runs. It begins with those that an earlier run has left undone.

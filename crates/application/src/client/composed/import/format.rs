@@ -177,11 +177,11 @@ fn not_json(Words { en, ja }: &Words, text: &str, error: &serde_json::Error) -> 
 fn two_forms(Words { en, ja }: &Words, field: &str) -> Failure {
     let field = field.escape_debug();
     let message = words!(
-        "{en} has a field '{field}', so it is unclear whether it is one entry, or an object in which each field is a key",
+        "{en} has a field '{field}', so it is unclear whether it is one key with its value, or an object in which each field is a key",
         "{ja}には項目 '{field}' があるため、一件のキーと値なのか、各項目がキーのオブジェクトなのか判断できません"
     );
     Failure::new(Code::Usage, message).hint(
-        "if each field is a key, import the output of: jq to_entries FILE; if it is one entry, put it in [ ]",
+        "if each field is a key, import the output of: jq to_entries FILE; if it is one key with its value, put it in [ ]",
         "各項目がキーなら、jq to_entries FILE の出力を読み込んでください。一件のキーと値なら、全体を [ ] で囲んでください",
     )
 }
