@@ -463,8 +463,8 @@ fn signal(id: Option<u32>, signal: Signal) -> anyhow::Result<()> {
 /// A program that cargo has put beside the running one, or above the folder of a running test.
 fn beside_this(name: &str) -> anyhow::Result<PathBuf> {
     let ours = std::env::current_exe()?;
-    let folders = ours.ancestors().skip(1).take(2);
-    let found = folders
+    let found = ours
+        .ancestors()
         .map(|folder| folder.join(name))
         .find(|path| path.is_file());
     found.with_context(|| format!("{} is not built", ours.with_file_name(name).display()))

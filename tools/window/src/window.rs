@@ -37,10 +37,10 @@ const POLL: Duration = Duration::from_millis(50);
 /// When it is not there.
 pub fn program(name: &str) -> anyhow::Result<PathBuf> {
     let ours = std::env::current_exe().context("failed to find this program")?;
-    let folders = ours.ancestors().skip(1).take(2);
-    let found = folders
+    let found = ours
+        .ancestors()
         .map(|folder| folder.join(name))
-        .find(|path| path.exists());
+        .find(|path| path.is_file());
     found.with_context(|| format!("{name} is not built: run cargo xtask test desktop"))
 }
 

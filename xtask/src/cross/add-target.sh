@@ -21,5 +21,5 @@ cargo build --release -Zbuild-std=std,test --target "$target" \
     --manifest-path "$work/empty/Cargo.toml" --target-dir "$work/target"
 libraries=$(rustc --print target-libdir --target "$target")
 mkdir -p "$libraries"
-rm "$work/target/$target/release/deps/"libempty-*
-cp "$work/target/$target/release/deps/"*.rlib "$work/target/$target/release/deps/"*.rmeta "$libraries"
+find "$work/target/$target/release" \( -name '*.rlib' -o -name '*.rmeta' \) ! -name 'libempty*' \
+    -exec cp {} "$libraries" \;
