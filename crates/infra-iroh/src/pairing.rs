@@ -75,10 +75,11 @@ impl PairingLink for QuicPairing {
         endpoint_key: &SecretBytes,
         ticket: &PairingTicket,
         device: DeviceId,
+        account_proof: Option<[u8; 32]>,
     ) -> Result<(PairingReply, Box<dyn PairingProvider>), NetworkError> {
         let secret = SecretKey::from_bytes(endpoint_key.expose());
         let (endpoint, dialler) = open(secret, &self.0).await?;
-        match ask(&dialler, ticket, device).await {
+        match ask(&dialler, ticket, device, account_proof).await {
             Ok((reply, connection, send)) => {
                 let provider = Provider {
                     endpoint,
@@ -132,23 +133,33 @@ async fn greeted(connection: Connection, ticket: &PairingTicket) -> Option<Guest
     // As above.
     let (mut send, mut recv) = connection.accept_bi().await.ok()?;
     let frame = read_frame(&mut recv, PAIR_FRAME_BYTES_MAX).await.ok()?;
-    if let Ok(PairFrame::Hello { proof, device }) = PairFrame::decode(&frame)
+    let hello = match PairFrame::decode(&frame) {
+        Ok(PairFrame::Hello { proof, device }) => Some((proof, device, None)),
+        Ok(PairFrame::HelloAgain {
+            proof,
+            device,
+            account_proof,
+        }) => Some((proof, device, Some(account_proof))),
+        Ok(PairFrame::Welcome(_) | PairFrame::Refuse | PairFrame::Decline) | Err(_) => None,
+    };
+    if let Some((proof, device, account_proof)) = hello
         && ticket.is_proved(peer, proof)
     {
         return Some(Guest {
             peer,
             device,
+            account_proof,
             connection,
             send,
             recv,
         });
     }
-    send_refusal(&connection, &mut send).await;
+    send_refusal(&connection, &mut send, PairFrame::Refuse).await;
     None
 }
 
-async fn send_refusal(connection: &Connection, send: &mut SendStream) {
-    let sent = write_frame(send, &PairFrame::Refuse.encode()).await;
+async fn send_refusal(connection: &Connection, send: &mut SendStream, refusal: PairFrame) {
+    let sent = write_frame(send, &refusal.encode()).await;
     if sent.is_ok() && send.finish().is_ok() {
         // The frame would be lost with the connection.
         connection.closed().await;
@@ -158,6 +169,7 @@ async fn send_refusal(connection: &Connection, send: &mut SendStream) {
 struct Guest {
     peer: PeerId,
     device: DeviceId,
+    account_proof: Option<[u8; 32]>,
     connection: Connection,
     send: SendStream,
     recv: RecvStream,
@@ -171,6 +183,10 @@ impl PairingGuest for Guest {
 
     fn device(&self) -> DeviceId {
         self.device
+    }
+
+    fn account_proof(&self) -> Option<[u8; 32]> {
+        self.account_proof
     }
 
     async fn reply(mut self: Box<Self>, reply: PairingReply) -> Result<(), NetworkError> {
@@ -187,7 +203,11 @@ impl PairingGuest for Guest {
 
     async fn refuse(mut self: Box<Self>) {
         let guest = &mut *self;
-        let refusing = send_refusal(&guest.connection, &mut guest.send);
+        let refusal = match guest.account_proof {
+            Some(_) => PairFrame::Decline,
+            None => PairFrame::Refuse,
+        };
+        let refusing = send_refusal(&guest.connection, &mut guest.send, refusal);
         // A guest that does not hang up sees the connection close.
         let _ = timeout(GOODBYE_TIMEOUT, refusing).await;
     }
@@ -197,7 +217,38 @@ async fn ask(
     dialler: &Dialler,
     ticket: &PairingTicket,
     device: DeviceId,
+    account_proof: Option<[u8; 32]>,
 ) -> Result<(PairingReply, Connection, SendStream), NetworkError> {
+    let proof = ticket.proof(dialler.local());
+    let again = account_proof.map(|account_proof| PairFrame::HelloAgain {
+        proof,
+        device,
+        account_proof,
+    });
+    // Version 0.5.0 answers `HelloAgain` with `Refuse`, and goes on waiting for a guest.
+    for hello in again
+        .into_iter()
+        .chain([PairFrame::Hello { proof, device }])
+    {
+        let (answer, connection, send) = say_hello(dialler, ticket, &hello).await?;
+        match PairFrame::decode(&answer) {
+            Ok(PairFrame::Welcome(reply)) => return Ok((reply, connection, send)),
+            Ok(PairFrame::Refuse) => connection.close(0_u32.into(), b"done"),
+            Ok(_) | Err(_) => break,
+        }
+    }
+    Err(NetworkError::Refused {
+        peer: ticket.provider.peer,
+        reason: "it does not accept the pairing code".to_owned(),
+    })
+}
+
+/// Sends the first frame on a new connection, and returns the provider's answer.
+async fn say_hello(
+    dialler: &Dialler,
+    ticket: &PairingTicket,
+    hello: &PairFrame,
+) -> Result<(Zeroizing<Vec<u8>>, Connection, SendStream), NetworkError> {
     let peer = ticket.provider.peer;
     let addr = endpoint_addr(endpoint_id(peer)?, &ticket.provider.addresses);
     let connection = dialler.connect(addr, PAIR_ALPN).await;
@@ -205,21 +256,14 @@ async fn ask(
     let streams = connection.open_bi().await;
     let (mut send, mut recv) =
         streams.map_err(|error| broken(peer, &StreamError::Io(error.into())))?;
-    let proof = ticket.proof(dialler.local());
-    let hello = PairFrame::Hello { proof, device }.encode();
+    let hello = hello.encode();
     let answer = timeout(WORK_TIMEOUT, async {
         write_frame(&mut send, &hello).await?;
         read_frame(&mut recv, PAIR_FRAME_BYTES_MAX).await
     });
     let answer = answer.await.unwrap_or(Err(StreamError::Ended));
     let answer = Zeroizing::new(answer.map_err(|error| broken(peer, &error))?);
-    match PairFrame::decode(&answer) {
-        Ok(PairFrame::Welcome(reply)) => Ok((reply, connection, send)),
-        Ok(PairFrame::Refuse | PairFrame::Hello { .. }) | Err(_) => Err(NetworkError::Refused {
-            peer,
-            reason: "it does not accept the pairing code".to_owned(),
-        }),
-    }
+    Ok((answer, connection, send))
 }
 
 struct Provider {
@@ -262,4 +306,46 @@ async fn open(
     let endpoint = bind(secret, &config, &known, &connections, Vec::new()).await?;
     let dialler = Dialler::new(endpoint.clone(), known, config.own_relays());
     Ok((endpoint, dialler))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_guest_with_the_account_says_hello_to_a_provider_that_knows_no_other_frame() {
+        let link = QuicPairing(NetworkConfig::loopback());
+        let (endpoint, _) = open(SecretKey::generate(), &link.0).await.expect("bound");
+        endpoint.set_alpns(vec![PAIR_ALPN.to_vec()]);
+        let listener = Listener { endpoint };
+        let ticket = PairingTicket {
+            secret: [1; 32].into(),
+            provider: listener.address().await,
+            until: u64::MAX,
+        };
+        let provider = async {
+            // Version 0.5.0 cannot decode the first frame, and refuses it.
+            let incoming = listener.endpoint.accept().await.expect("a guest");
+            let connection = incoming.await.expect("connected");
+            let (mut send, _recv) = connection.accept_bi().await.expect("a stream");
+            send_refusal(&connection, &mut send, PairFrame::Refuse).await;
+            let guest = listener.accept(&ticket).await.expect("it comes again");
+            assert_eq!(guest.account_proof(), None);
+            let reply = PairingReply {
+                identity: [5; 32],
+                statements: Vec::new(),
+                peer: PeerId([6; 32]),
+                addresses: Vec::new(),
+            };
+            guest.reply(reply).await.expect("confirmed");
+        };
+        let guest = async {
+            let key = SecretBytes::new([3; 32]);
+            let connected = link.connect(&key, &ticket, DeviceId([4; 32]), Some([7; 32]));
+            let (_, provider) = connected.await.expect("a reply");
+            provider.confirm().await.expect("the provider waits");
+        };
+        tokio::join!(provider, guest);
+        listener.close().await;
+    }
 }

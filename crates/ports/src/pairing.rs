@@ -20,7 +20,8 @@ pub trait PairingLink: Send + Sync {
     /// If no socket can be bound.
     async fn listen(&self) -> Result<Box<dyn PairingListener>, NetworkError>;
 
-    /// Proves the ticket to its provider as `device`, and waits for the reply.
+    /// Proves the ticket to its provider as `device`, and waits for the reply. A device that already has the account
+    /// adds its [`PairingTicket::account_proof`].
     ///
     /// # Errors
     /// [`NetworkError::Unreachable`]; [`NetworkError::Refused`] if the provider rejects the ticket or the
@@ -30,6 +31,7 @@ pub trait PairingLink: Send + Sync {
         endpoint_key: &SecretBytes,
         ticket: &PairingTicket,
         device: DeviceId,
+        account_proof: Option<[u8; 32]>,
     ) -> Result<(PairingReply, Box<dyn PairingProvider>), NetworkError>;
 }
 
@@ -58,6 +60,9 @@ pub trait PairingGuest: Send {
     /// The guest's device key.
     fn device(&self) -> DeviceId;
 
+    /// The guest's proof that it already has the account. The caller must verify it.
+    fn account_proof(&self) -> Option<[u8; 32]>;
+
     /// Sends the reply, and waits until the guest confirms it.
     ///
     /// # Errors
@@ -74,7 +79,7 @@ pub trait PairingProvider: Send {
     /// Confirms that the reply is stored, and hangs up.
     ///
     /// # Errors
-    /// [`NetworkError::Unreachable`] if the provider is gone. It then removes a device that was new to it.
+    /// [`NetworkError::Unreachable`] if the provider is gone. It then removes a device that is new to the account.
     async fn confirm(self: Box<Self>) -> Result<(), NetworkError>;
 
     /// Hangs up without confirming.

@@ -180,7 +180,7 @@ impl Guest<'_> {
         endpoint_key: &SecretBytes,
         device: DeviceId,
     ) -> Result<(Box<dyn StagedDatabase>, ProfileKeys), Failure> {
-        let (reply, provider) = self.connect(endpoint_key, device).await?;
+        let (reply, provider) = self.connect(endpoint_key, device, None).await?;
         let identity = SecretBytes::new(reply.identity);
         let now = self.clock.now().unix;
         let storing = async {
@@ -229,7 +229,8 @@ impl Guest<'_> {
     /// Checks the provider's devices' topic, confirms, and only then changes to it.
     async fn change_topic(&self, keys: &ProfileKeys, book: &dyn TopicBook) -> Result<(), Failure> {
         let device = DeviceId(self.profile.public_key(&keys.device_key)?);
-        let (reply, provider) = self.connect(&keys.endpoint_key, device).await?;
+        let identity = Some(&keys.identity_secret);
+        let (reply, provider) = self.connect(&keys.endpoint_key, device, identity).await?;
         let now = self.clock.now().unix;
         let checking = async {
             // Anybody can make a ticket that claims to be from this person.
@@ -253,16 +254,23 @@ impl Guest<'_> {
 
     /// Connects to the provider, and returns its reply with the handle that confirms or aborts the pairing. Meanwhile it
     /// shows the three words, about which the provider may ask its user.
+    ///
+    /// A device that has the account proves that with its `identity`, so that a failure does not get it removed.
     async fn connect(
         &self,
         endpoint_key: &SecretBytes,
         device: DeviceId,
+        identity: Option<&SecretBytes>,
     ) -> Result<(PairingReply, Box<dyn PairingProvider>), Failure> {
         let guest = self.link.guest_id(endpoint_key);
         let words = derive_words(self.ticket, guest, self.progress).await?;
         self.progress.show_words(Step::Waiting, words);
+        let account_proof = identity.map(|it| self.ticket.account_proof(guest, it.expose()));
         let connecting = async {
-            let connected = self.link.connect(endpoint_key, self.ticket, device).await;
+            let connected = self
+                .link
+                .connect(endpoint_key, self.ticket, device, account_proof)
+                .await;
             connected.map_err(|error| match error {
                 NetworkError::Refused { .. } => Failure::from(PairingProblem::HostRefused),
                 _ => Failure::from(PairingProblem::HostSilent).detail(error.to_string()),

@@ -23,6 +23,9 @@ const RANDOM_BYTES: usize = 24;
 /// Context of that tag for BLAKE3 `derive_key`.
 const PERSON_TAG: &str = "kukuri v1 pairing ticket person";
 
+/// Context of the key of an account proof for BLAKE3 `derive_key`.
+const ACCOUNT_PROOF: &str = "kukuri v1 pairing account proof";
+
 /// The salt of the three words that both devices show.
 const WORDS_SALT: &[u8; 16] = b"kukuri v1 paired";
 
@@ -128,6 +131,12 @@ impl PairingTicket {
     pub fn proof(&self, guest: PeerId) -> [u8; 32] {
         let ends = [&b"pair"[..], &guest.0, &self.provider.peer.0].concat();
         *blake3::keyed_hash(&self.secret, &ends).as_bytes()
+    }
+
+    /// The proof that this guest already has the secret key of the account. It is valid only with this ticket.
+    pub fn account_proof(&self, guest: PeerId, identity: &[u8; 32]) -> [u8; 32] {
+        let key = Zeroizing::new(blake3::derive_key(ACCOUNT_PROOF, identity));
+        *blake3::keyed_hash(&key, &self.proof(guest)).as_bytes()
     }
 
     /// The three words that both devices show when this guest uses the ticket. This takes tens of milliseconds on

@@ -1,7 +1,8 @@
 //! Frames of `/kukuri/pair/1`, by which another device becomes the same person.
 //!
-//! The guest says `Hello` with its proof, and the host answers `Welcome` or `Refuse`. Each frame is
-//! preceded on the stream by its length (u32, big-endian). Layout: version byte, postcard body.
+//! The guest says `Hello` with its proof, or `HelloAgain` if it already has the account. The host answers `Welcome`,
+//! `Refuse` or `Decline`. Each frame is preceded on the stream by its length (u32, big-endian). Layout: version byte,
+//! postcard body.
 
 use serde::{Deserialize, Serialize};
 use zeroize::{Zeroize, Zeroizing};
@@ -31,8 +32,19 @@ pub enum PairFrame {
     },
     /// The guest is this person from now on.
     Welcome(PairingReply),
-    /// The proof is wrong, or the device cannot be added.
+    /// The proof is wrong, the frame is unknown, or the device that said `Hello` cannot be added.
     Refuse,
+    /// The guest has the ticket and the account key. Version 0.5.0 refuses this frame, and then gets a `Hello`.
+    HelloAgain {
+        /// [`crate::roster::PairingTicket::proof`].
+        proof: [u8; 32],
+        /// The key of the device.
+        device: DeviceId,
+        /// [`crate::roster::PairingTicket::account_proof`].
+        account_proof: [u8; 32],
+    },
+    /// The device that said `HelloAgain` cannot be added.
+    Decline,
 }
 
 /// What a new device of a person needs.

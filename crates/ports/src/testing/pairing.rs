@@ -75,6 +75,7 @@ impl PairingLink for FakeLink {
         endpoint_key: &SecretBytes,
         ticket: &PairingTicket,
         device: DeviceId,
+        account_proof: Option<[u8; 32]>,
     ) -> Result<(PairingReply, Box<dyn PairingProvider>), NetworkError> {
         let peer = peer_of(endpoint_key);
         let provider = ticket.provider.peer;
@@ -86,6 +87,7 @@ impl PairingLink for FakeLink {
             peer,
             device,
             proof: ticket.proof(peer),
+            account_proof,
             reply,
             confirmed,
         };
@@ -139,6 +141,7 @@ struct Guest {
     peer: PeerId,
     device: DeviceId,
     proof: [u8; 32],
+    account_proof: Option<[u8; 32]>,
     reply: oneshot::Sender<Result<PairingReply, NetworkError>>,
     confirmed: oneshot::Receiver<()>,
 }
@@ -151,6 +154,10 @@ impl PairingGuest for Guest {
 
     fn device(&self) -> DeviceId {
         self.device
+    }
+
+    fn account_proof(&self) -> Option<[u8; 32]> {
+        self.account_proof
     }
 
     async fn reply(self: Box<Self>, reply: PairingReply) -> Result<(), NetworkError> {

@@ -248,6 +248,7 @@ fn pairing(vectors: &mut Vectors) {
     put(vectors, "pair/ticket".to_owned(), text.as_bytes());
     let proof = ticket.proof(PeerId(range(0xa0)));
     put(vectors, "pair/proof".to_owned(), proof);
+    let account_proof = ticket.account_proof(PeerId(range(0xa0)), &range(0));
     let device = DeviceId(range(0x60));
     let welcomed = PairingReply {
         identity: range(0),
@@ -259,6 +260,15 @@ fn pairing(vectors: &mut Vectors) {
         ("hello", PairFrame::Hello { proof, device }),
         ("welcome", PairFrame::Welcome(welcomed)),
         ("refuse", PairFrame::Refuse),
+        (
+            "hello_again",
+            PairFrame::HelloAgain {
+                proof,
+                device,
+                account_proof,
+            },
+        ),
+        ("decline", PairFrame::Decline),
     ] {
         let bytes = frame.encode();
         assert_eq!(PairFrame::decode(&bytes), Ok(frame));

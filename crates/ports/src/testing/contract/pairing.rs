@@ -27,18 +27,21 @@ pub async fn check_pairing_link(link: &dyn PairingLink) {
         peer: PeerId([6; 32]),
         addresses: Vec::new(),
     };
-    for confirms in [false, true] {
+    for (confirms, account_proof) in [(false, None), (true, None), (true, Some([7; 32]))] {
         let provider = async {
             let guest = listener.accept(&ticket).await.expect("a guest");
             assert_eq!(guest.device(), device);
             assert_eq!(guest.peer(), link.guest_id(&key));
+            assert_eq!(guest.account_proof(), account_proof);
             guest.reply(reply.clone()).await
         };
         let guests = async {
             let stranger = SecretBytes::new([9; 32]);
-            let refused = link.connect(&stranger, &forged, DeviceId([9; 32])).await;
+            let refused = link.connect(&stranger, &forged, DeviceId([9; 32]), account_proof);
+            let refused = refused.await;
             assert!(matches!(refused, Err(NetworkError::Refused { .. })));
-            let (got, provider) = link.connect(&key, &ticket, device).await.expect("a reply");
+            let connected = link.connect(&key, &ticket, device, account_proof).await;
+            let (got, provider) = connected.expect("a reply");
             assert_eq!(got, reply);
             if confirms {
                 provider.confirm().await.expect("the provider waits")
@@ -49,13 +52,15 @@ pub async fn check_pairing_link(link: &dyn PairingLink) {
         let (replied, ()) = within(futures_util::future::join(provider, guests)).await;
         assert_eq!(replied.is_ok(), confirms, "{replied:?}");
     }
-    let provider = async {
-        let guest = listener.accept(&ticket).await.expect("a guest");
-        guest.refuse().await;
-    };
-    let guest = link.connect(&key, &ticket, device);
-    let ((), refused) = within(futures_util::future::join(provider, guest)).await;
-    assert!(matches!(refused, Err(NetworkError::Refused { .. })));
+    for account_proof in [None, Some([7; 32])] {
+        let provider = async {
+            let guest = listener.accept(&ticket).await.expect("a guest");
+            guest.refuse().await;
+        };
+        let guest = link.connect(&key, &ticket, device, account_proof);
+        let ((), refused) = within(futures_util::future::join(provider, guest)).await;
+        assert!(matches!(refused, Err(NetworkError::Refused { .. })));
+    }
     listener.close().await;
     let closed = within(listener.accept(&ticket)).await;
     assert!(matches!(closed, Err(NetworkError::Closed)));
