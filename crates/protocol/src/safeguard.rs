@@ -89,6 +89,14 @@ safeguards! {
     NameNewcomers,
     /// After a theft a line is ticked only when every device that is in has answered.
     AwaitEveryDevice,
+    /// Every theft ends the sync, and a line is ticked only when the user's other devices are paired again or removed.
+    AwaitOwnDevices,
+    /// A device that reports a theft, or is told of one by a paired device, signs out its browsers.
+    SignOutAfterTheft,
+    /// A failed pairing does not remove a guest that already had the account.
+    KeepReturningGuests,
+    /// A device that knows of a theft which was reported elsewhere shows no tick.
+    TickOnlyWhereReported,
     /// A topic that was left shortly before the report of a theft keeps a line.
     KeepLinesOfLeftTopics,
     /// A device takes no move from another device.

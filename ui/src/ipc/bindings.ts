@@ -362,6 +362,16 @@ export type ChecklistLine = {
    * with such a device, also the user. For a wiped device, it is empty once the removal is 30 days old.
    */
   unheard: Array<AuthorView>;
+  /**
+   * Whether the line waits until the devices in the checklist's `unpaired` are paired again or removed. The user is
+   * then in `unheard`.
+   */
+  awaits_own_devices?: boolean;
+  /**
+   * The people who have lost a device too, and whose thief may still be in the topic. The line waits for them, so
+   * they are also in `unheard`.
+   */
+  robbed?: Array<AuthorView>;
   /** Whether nobody has answered for 30 days. The line stays open, but no longer causes a warning. */
   is_quiet: boolean;
   /** How this device replaces the stolen key by itself. If it is absent, the user has to follow the cure. */
@@ -403,9 +413,11 @@ export type ChecklistView = {
   removed: Array<RemovedDeviceView>;
   /**
    * The devices that have access in the user's name, but do not sync with this one. The user should pair each again
-   * or remove it.
+   * or remove it. After a theft, it also has those that have lost their access since the report.
    */
   unpaired: Array<PeerId>;
+  /** The device that has the checklist for a theft which was not reported here. This device then shows no tick. */
+  reported_on?: PeerId;
   /** One line for each private topic that a removed device may know. */
   lines: Array<ChecklistLine>;
   /** The senders of unanswered requests, such as for a direct message, that a stolen device could still accept. */
@@ -2723,8 +2735,8 @@ export type OwnDevicesView = {
   /** Whether this device can add others. A limited one cannot. */
   can_add: boolean;
   /**
-   * Whether the devices have stopped syncing because a full one was lost, which could read all that they sync. They
-   * must be paired again.
+   * Whether the devices have stopped syncing because a full one was lost, or any one was stolen. They must be
+   * paired again.
    */
   is_closed: boolean;
   /** Whether another device of the person has removed this one. */
@@ -4451,7 +4463,8 @@ export type Requests = {
   "device.list": { args: Record<string, never>; result: OwnDevicesView };
   /**
    * Removes one of the user's devices from every private topic, now and later. `device.list` then has a checklist of
-   * what is left to do.
+   * what is left to do. Unless the device was wiped, this also ends the sync between the user's devices, and signs
+   * out every browser of this one.
    */
   "device.remove": { args: { peer_id: PeerId; loss: Loss }; result: DeviceRemovedView };
   /** Names this device, or another one of this person. */

@@ -12,16 +12,21 @@ use crate::{
 
 /// Pairs a device called "phone", and waits until it is in #family and `provider` knows its name.
 fn phone_of(provider: &Home, kind: &str) -> (Home, Running) {
-    let phone = Home::new();
-    pair_with(provider, &phone, &[kind]);
-    let node = up(&phone);
-    ok(&phone, &["device", "rename", "phone"]);
-    until("the phone is in, and known by its name", || {
-        topics(&phone).contains(&"family private".to_owned())
-            && standing(&phone) == "in"
-            && ok(provider, &["device", "list"]).out.contains("phone")
+    device_of(provider, "phone", kind)
+}
+
+/// The same for a device of any name.
+pub fn device_of(provider: &Home, name: &str, kind: &str) -> (Home, Running) {
+    let device = Home::new();
+    pair_with(provider, &device, &[kind]);
+    let node = up(&device);
+    ok(&device, &["device", "rename", name]);
+    until("the device is in, and known by its name", || {
+        topics(&device).contains(&"family private".to_owned())
+            && standing(&device) == "in"
+            && ok(provider, &["device", "list"]).out.contains(name)
     });
-    (phone, node)
+    (device, node)
 }
 
 /// Backs `device` up as soon as it has its member key, and restores that on a new one.
@@ -43,7 +48,7 @@ fn devices(home: &Home) -> Value {
 }
 
 /// Gives the all-clear for the people whom the line of #family names, which in a young topic is everybody.
-fn give_all_clear(home: &Home) {
+pub fn give_all_clear(home: &Home) {
     let lines = devices(home)["checklist"]["lines"].take();
     let mut lines = lines.as_array().expect("a list").iter();
     let line = lines.find(|line| line["topic"] == "family");
@@ -81,7 +86,7 @@ fn slow_a_thief_does_not_come_back_with_the_person_who_was_robbed() {
     ok(&ken, &["device", "remove", "phone", "--yes"]);
     let checklist = devices(&ken)["checklist"].take();
     assert_eq!(checklist["lines"][0]["cure"]["what"], "ask_admin");
-    assert_eq!(count(&checklist["unpaired"]), 0);
+    assert_eq!(count(&checklist["unpaired"]), 1);
     ok(&mika, &["topic", "remove", "family", "ken", "--yes"]);
     accept(&ken, &ticket(&mika, &["--once"]), &[]).check(0, &[]);
     ok(&mika, &["post", "family", "safe again"]);

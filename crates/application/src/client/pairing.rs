@@ -4,9 +4,9 @@
 //! ticket, waits for the guest and admits it. [`wait_for_topics`] then waits until the guest has the user's topics. The
 //! guest's side is in `use_cases::pairing`.
 //!
-//! The account's key travels over the pairing link and in no other way. It must never be sent before the guest has been
-//! added to the user's private topics. The guest never gets a member key, with which it could add further devices,
-//! before it has confirmed the pairing.
+//! The account's key travels over the pairing link and in no other way. It must never be sent before the guest is on
+//! the list of the user's devices. The guest gets neither access to a private topic nor a member key before it has
+//! confirmed the pairing.
 
 mod provider;
 #[cfg(test)]

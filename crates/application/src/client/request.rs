@@ -853,8 +853,8 @@ requests! {
     "device.list" [Window, Browser] DeviceList -> OwnDevicesView,
     pub fn own_devices = local.node()?.list_own_devices();
 
-    /// Adds a device to every private topic of this person. Pairing calls it after the device has proved the ticket,
-    /// and before it gets the account's key.
+    /// Adds a device to the devices of this person. Pairing calls it after the device has proved the ticket, and before
+    /// it gets the account's key.
     ///
     /// # Errors
     /// [`Code::Refused`] if only another device can do this; [`Code::NoNode`], [`Code::DiskFull`] and other storage
@@ -862,7 +862,8 @@ requests! {
     "device.add" [] DeviceAdd { device: DeviceId, peer_id: PeerId } -> DeviceAdmission,
     pub fn add_device = local.node()?.add_device(device, peer_id);
 
-    /// Completes a pairing that the added device has confirmed. A full device gets the member keys.
+    /// Completes a pairing that the added device has confirmed. It gets access to every private topic, and a full
+    /// device gets the member keys.
     ///
     /// # Errors
     /// [`Code::NotFound`] if it was not added; those of [`add_device`](Self::add_device).
@@ -877,7 +878,8 @@ requests! {
     pub fn rename_device = local.node()?.rename_device(peer_id, &name);
 
     /// Removes one of the user's devices from every private topic, now and later. `device.list` then has a checklist of
-    /// what is left to do.
+    /// what is left to do. Unless the device was wiped, this also ends the sync between the user's devices, and signs
+    /// out every browser of this one.
     ///
     /// # Errors
     /// [`Code::NotFound`] if it has access to none; [`Code::Refused`] for this device; [`Code::NoNode`],

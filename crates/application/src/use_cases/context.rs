@@ -222,12 +222,15 @@ impl Running {
                 tasks.spawn(files.clone().run().instrument(error_span!("files")));
                 files
             });
+        let browsers = services.browsers.clone();
+        let browsers = browsers.map(|it| Arc::new(Browsers::new(it, ports.clock.clone())));
         // The next three tasks sync the user's devices, and follow the private topics that were replaced after a theft.
         let recovery = Recovery::new(
             engine.clone(),
             ports.clone(),
             devices.clone(),
             files.clone(),
+            browsers.clone(),
         );
         let device_sync = recovery.clone().run_device_sync();
         tasks.spawn(device_sync.instrument(error_span!("devices")));
@@ -281,8 +284,6 @@ impl Running {
         let clock = follow_clock(engine.clone(), ports.clone(), devices.preferences.clone());
         tasks.spawn(clock.instrument(error_span!("clock")));
         tasks.spawn(eraser.run().instrument(error_span!("erasing")));
-        let browsers = services.browsers.clone();
-        let browsers = browsers.map(|it| Arc::new(Browsers::new(it, ports.clock.clone())));
         Self {
             files,
             backups,

@@ -3,7 +3,7 @@
 //! `devices` and `recovery` keep their state in this one record of the profile. Backups carry it, and no other device
 //! can write it. The *devices' topic* is the private topic through which the devices sync. A *full* device has its
 //! member key, which unlocks the person's member keys of all other topics. A *limited* one does not. When a full device
-//! is lost, that topic is *closed*, and the next pairing founds a new one.
+//! is lost or any device is stolen, that topic is *closed*, and the next pairing founds a new one.
 //!
 //! Must never forget a removed device, nor that a device was full.
 
@@ -50,6 +50,15 @@ pub(crate) struct Record {
     pub(crate) reported: BTreeSet<DeviceId>,
     /// The thefts among them. One that version 0.4.0 or an earlier one has recorded has no entry at first.
     pub(crate) thefts: BTreeMap<DeviceId, Theft>,
+    /// The stolen devices of whose theft this device has only heard, each with the device that has reported it.
+    ///
+    /// That is unknown if the theft is known from a backup, or if only a membership log has told of the removal of a
+    /// full device, which counts as a theft.
+    pub(crate) thefts_elsewhere: BTreeMap<DeviceId, Option<DeviceId>>,
+    /// The stolen devices after whose theft this device has signed out its browsers.
+    pub(crate) signed_out_for: BTreeSet<DeviceId>,
+    /// When that last ended a session.
+    pub(crate) signed_out_at: Option<UnixMs>,
     /// The last request for a new member key that this device sent in each topic.
     pub(crate) key_requests: BTreeMap<TopicId, SentRequest>,
     /// The topics that were recreated here, by the id of the old one.
@@ -68,6 +77,23 @@ pub(crate) struct Theft {
     /// The member keys that came in lately under this person's identity, and that this device does not hold. The thief
     /// has that identity, so they count as his.
     pub(crate) keys: BTreeSet<MemberKey>,
+    /// How far the user has checked her other devices. `None` if version 0.5.0 or an earlier one has recorded the
+    /// theft.
+    pub(crate) check: Option<DeviceCheck>,
+}
+
+/// Which of the user's devices she has had in her hands since she reported a theft (see `devices::check`).
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct DeviceCheck {
+    /// The devices that were already out, removed or known as stolen at the report.
+    pub(crate) gone: BTreeSet<DeviceId>,
+    /// The devices that have not been paired again, with their endpoints. Some may have been removed since.
+    pub(crate) awaited: BTreeMap<DeviceId, PeerId>,
+    /// The devices that have been paired again.
+    pub(crate) paired: BTreeSet<DeviceId>,
+    /// The last time at which one of those signed out a browser. The thief may have read in it until then.
+    pub(crate) browsers_until: Option<UnixMs>,
 }
 
 /// A request to replace a stolen member key: the new key, and the event that carried the request.
@@ -103,6 +129,8 @@ pub(crate) struct TopicRecord {
     pub(crate) kinds: BTreeMap<DeviceId, DeviceKind>,
     /// The devices that had access to the topic when it was last in use.
     pub(crate) paired: BTreeSet<DeviceId>,
+    /// The devices that were added to the topic, but have not confirmed their pairing.
+    pub(crate) unconfirmed: BTreeSet<DeviceId>,
     /// The shortened ids of the topics and muted authors whose change by another device is being applied here.
     ///
     /// They stay until the sync has recorded its result. After an interruption, they keep the next sync from taking
@@ -121,7 +149,7 @@ pub(crate) enum Status {
     Open,
     /// A full device may be lost. The sync pauses until the node knows.
     Suspended,
-    /// A full device is lost. Only a pairing resumes the sync.
+    /// A full device is lost, or any device is stolen. Only a pairing resumes the sync.
     Closed,
 }
 
@@ -232,6 +260,78 @@ impl Record {
     pub(crate) fn reported_thefts(&self) -> impl Iterator<Item = (DeviceId, &Removal)> {
         let removed = self.removed.iter().map(|(device, it)| (*device, it));
         removed.filter(|(device, removal)| self.reported.contains(device) && !removal.is_wiped())
+    }
+
+    /// Those of the reported thefts for which the user checks her other devices.
+    pub(crate) fn checked_thefts(&self) -> impl Iterator<Item = (DeviceId, &DeviceCheck)> {
+        let thefts = self.reported_thefts();
+        thefts.filter_map(|(device, _)| Some((device, self.thefts.get(&device)?.check.as_ref()?)))
+    }
+
+    /// The devices besides `me` that the user has neither paired again nor removed since she reported a theft.
+    pub(crate) fn awaited_devices(&self, me: DeviceId) -> BTreeMap<DeviceId, PeerId> {
+        let mut awaited = BTreeMap::new();
+        for (_, check) in self.checked_thefts() {
+            awaited.extend(&check.awaited);
+        }
+        awaited.retain(|device, _| *device != me && !self.removed.contains_key(device));
+        awaited
+    }
+
+    /// The latest theft that waits for the user to pair `device` again or to remove it.
+    pub(crate) fn find_theft_awaiting(&self, device: DeviceId) -> Option<DeviceId> {
+        let thefts = self.checked_thefts();
+        let thefts = thefts.filter(|(_, check)| check.awaited.contains_key(&device));
+        let stolen = thefts.map(|(stolen, _)| stolen);
+        stolen.max_by_key(|stolen| self.removed[stolen].at)
+    }
+
+    /// Lists the device that has reported each theft which this device's checklist does not cover, if it is known.
+    ///
+    /// The checklist covers a loss that the user has reported here too, or that was known when she reported a theft.
+    pub(crate) fn other_reporters(&self) -> impl Iterator<Item = Option<DeviceId>> {
+        let thefts = self.thefts_elsewhere.iter().filter(|(stolen, _)| {
+            let mut checks = self.checked_thefts();
+            !self.reported.contains(stolen) && !checks.any(|(_, it)| it.gone.contains(stolen))
+        });
+        thefts.map(|(_, reporter)| *reporter)
+    }
+
+    /// The stolen devices after whose theft this device has yet to sign out its browsers.
+    ///
+    /// A removal that is known only from a log does not count, because that device may have been wiped.
+    pub(crate) fn due_sign_outs(&self) -> BTreeSet<DeviceId> {
+        let told = self.thefts_elsewhere.iter();
+        let told = told.filter_map(|(stolen, reporter)| reporter.and(Some(*stolen)));
+        let stolen = self.checked_thefts().map(|(stolen, _)| stolen).chain(told);
+        &stolen.collect() - &self.signed_out_for
+    }
+
+    /// Whether a device was added to the devices' topic `id`, but has not confirmed its pairing.
+    pub(crate) fn is_unconfirmed(&self, id: TopicId, device: DeviceId) -> bool {
+        let topic = self.topics.get(&id);
+        topic.is_some_and(|topic| topic.unconfirmed.contains(&device))
+    }
+
+    /// The devices that have access to the topic `id` according to its log, which lists `places`.
+    ///
+    /// In a closed devices' topic, only those count that were paired before it closed, because a thief can add any
+    /// number.
+    pub(crate) fn trusted_places(
+        &self,
+        id: TopicId,
+        mut places: BTreeMap<DeviceId, PeerId>,
+    ) -> BTreeMap<DeviceId, PeerId> {
+        if let Some(known) = self
+            .topics
+            .get(&id)
+            .filter(|it| it.status == Status::Closed)
+        {
+            places.retain(|device, _| {
+                known.paired.contains(device) && !self.removed.contains_key(device)
+            });
+        }
+        places
     }
 
     /// Records a removal. If the device was removed before, it keeps the earlier time, and the user's latest answers.

@@ -10,15 +10,16 @@
 //!
 //! 1. A pairing adds a device to the devices' topic (`admission`; the new device's side is `use_cases::pairing`).
 //! 2. Each sync first looks for removed devices in the membership logs (`own_keys`, `closing`). If a full device is
-//!    lost, the devices' topic is *closed*: steps 4 and 5 stop until the user pairs the devices again.
+//!    lost or any device is stolen, the devices' topic is *closed*: steps 4 and 5 stop until the user pairs the devices
+//!    again.
 //! 3. It takes the removed devices out of every private topic (`places`).
 //! 4. It adds the paired devices to those topics (`places`), sends the member keys to the full ones (`keys`), and
 //!    publishes this device's name and kind (`descriptions`).
 //! 5. It merges the joined topics and muted authors (`merge`, `topics`), the names of topics (`names`), what was read
 //!    (`reading`), and the bookmarks and declined requests (`records`).
 //! 6. When the user removes a device (`removal`), the node records which keys it may have had (`old_keys`,
-//!    `lost_keys`). After a theft it also takes a snapshot of the user's own topics (`report`). `recovery` goes on from
-//!    there.
+//!    `lost_keys`). After a theft it also takes a snapshot of the user's own topics (`report`), and waits until she has
+//!    paired each other device again (`check`). `recovery` goes on from there.
 //!
 //! This file has the loop that runs the sync, and step 5. `requests` and `overview` answer the front ends, and `stored`
 //! works without a running node. Nothing here may ever share anything with another person's device. Some checks in
@@ -26,6 +27,7 @@
 
 mod admission;
 mod bookmarks;
+mod check;
 mod closing;
 mod descriptions;
 mod entries;
@@ -126,6 +128,11 @@ impl PrivateTopic {
     /// Whether this device has access to the topic.
     pub(crate) fn is_in(&self) -> bool {
         self.roster.standing == Standing::In
+    }
+
+    /// Whether a device has access to this devices' topic, and has confirmed its pairing.
+    fn has_paired(&self, record: &Record, device: DeviceId) -> bool {
+        self.own.has_place(device) && !record.is_unconfirmed(self.id(), device)
     }
 
     /// The member keys whose secrets are on this device.

@@ -1,4 +1,4 @@
-//! Shuts a lost or stolen device out of its person's private topics (ADR 0060, ADR 0076, ADR 0108).
+//! Shuts a lost or stolen device out of its person's private topics (ADR 0060, ADR 0076, ADR 0108, ADR 0120).
 //!
 //! A thief has the person's account key, so he can sign in their name. He may also have their *member keys*, each of
 //! which gives devices access to one private topic, and the *owner keys* of the topics that they founded. A member key
@@ -8,7 +8,8 @@
 //! chooses the author and the time of what he writes, so neither proves anything.
 //!
 //! 1. The user removes the device. `devices` takes a snapshot of the user's own topics (`devices::report`), and removes
-//!    the lost device from every private topic.
+//!    the lost device from every private topic. A theft also ends the sync between her devices until she pairs each
+//!    of them again (`devices::check`), and the sessions of their browsers (`sign_out`).
 //! 2. The `checklist` says what each topic still needs, who came in lately, and which members know of the removal.
 //!    Other people's nodes warn of topics that the device is `still_in`, and of two devices that have removed each
 //!    other (`disputes`).
@@ -39,6 +40,7 @@ mod notices;
 mod record;
 mod recreating;
 mod requests;
+mod sign_out;
 mod still_in;
 #[cfg(test)]
 mod tests;
@@ -54,6 +56,7 @@ use crate::{
     Failure,
     engine::{Engine, Ports},
     use_cases::{
+        browsers::Browsers,
         devices::{Devices, Reports},
         files::Files,
     },
@@ -71,6 +74,7 @@ pub(crate) struct Recovery {
     ports: Ports,
     pub(crate) devices: Devices,
     files: Option<Arc<Files>>,
+    browsers: Option<Arc<Browsers>>,
     /// Held while keys are replaced or a topic is recreated, so that neither happens twice.
     replacing: Arc<Mutex<()>>,
     /// Held while topics are renamed, stopped or started again.
@@ -85,12 +89,14 @@ impl Recovery {
         ports: Ports,
         devices: Devices,
         files: Option<Arc<Files>>,
+        browsers: Option<Arc<Browsers>>,
     ) -> Self {
         Self {
             engine,
             ports,
             devices,
             files,
+            browsers,
             replacing: Arc::default(),
             moving: Arc::default(),
             moves_changed: Arc::default(),

@@ -16,8 +16,12 @@ pub struct ChecklistView {
     /// The user's removed devices. Without any, this device has no lines of its own.
     pub removed: Vec<RemovedDeviceView>,
     /// The devices that have access in the user's name, but do not sync with this one. The user should pair each again
-    /// or remove it.
+    /// or remove it. After a theft, it also has those that have lost their access since the report.
     pub unpaired: Vec<PeerId>,
+    /// The device that has the checklist for a theft which was not reported here. This device then shows no tick.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub reported_on: Option<PeerId>,
     /// One line for each private topic that a removed device may know.
     pub lines: Vec<ChecklistLine>,
     /// The senders of unanswered requests, such as for a direct message, that a stolen device could still accept.
@@ -165,6 +169,16 @@ pub struct ChecklistLine {
     /// with such a device, also the user. For a wiped device, it is empty once the removal is 30 days old.
     #[serde(default)]
     pub unheard: Vec<AuthorView>,
+    /// Whether the line waits until the devices in the checklist's `unpaired` are paired again or removed. The user is
+    /// then in `unheard`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub awaits_own_devices: bool,
+    /// The people who have lost a device too, and whose thief may still be in the topic. The line waits for them, so
+    /// they are also in `unheard`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<AuthorView>>", optional))]
+    pub robbed: Vec<AuthorView>,
     /// Whether nobody has answered for 30 days. The line stays open, but no longer causes a warning.
     #[serde(default)]
     pub is_quiet: bool,
@@ -243,6 +257,8 @@ impl ChecklistLine {
             cure,
             heard: Vec::new(),
             unheard: Vec::new(),
+            awaits_own_devices: false,
+            robbed: Vec::new(),
             is_quiet: false,
             replacement: None,
             open_invites: None,

@@ -86,8 +86,8 @@ pub struct OwnDevicesView {
     pub topics: u64,
     /// Whether this device can add others. A limited one cannot.
     pub can_add: bool,
-    /// Whether the devices have stopped syncing because a full one was lost, which could read all that they sync. They
-    /// must be paired again.
+    /// Whether the devices have stopped syncing because a full one was lost, or any one was stolen. They must be
+    /// paired again.
     #[serde(default)]
     pub is_closed: bool,
     /// Whether another device of the person has removed this one.

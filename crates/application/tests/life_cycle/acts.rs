@@ -243,6 +243,8 @@ pub enum Command {
     Use(u32),
     /// `remove-browser`: signs the device's browser out, and closes its invites.
     RemoveBrowser,
+    /// `sign-in`: signs a browser in. It runs on each of the person's devices, so a thief gets its session.
+    SignIn,
     /// `note`: writes a note to oneself.
     Note,
     /// `accept TICKET`
@@ -326,7 +328,7 @@ pub enum Command {
     Move(Topic),
     /// `skip TOPIC PERSON`: stops waiting for them to come to the new topic.
     Skip(Topic, Person),
-    /// `pair NAME full|limited|broken`; a broken pairing has no kind.
+    /// `pair NAME full|limited|broken`; a broken pairing has no kind, and fails at any of its steps.
     Pair(Device, Option<DeviceKind>),
     /// `backup BACKUP`
     Backup(u32),
@@ -336,6 +338,10 @@ pub enum Command {
     SwitchBackups(Switch),
     /// `remove-device NAME`. The user tells the truth about the loss.
     RemoveDevice(Device),
+    /// `rename NAME OTHER`: gives the first device the name of the second.
+    Rename(Device, &'static str),
+    /// `remove-named NAME`: the user means that device, and removes the one that her list calls so.
+    RemoveNamed(Device),
 }
 
 /// What a user does with automatic backups that were on before.
@@ -391,6 +397,7 @@ pub enum Expectation {
     /// `expect DEVICE talks PERSON`, or `no-talk`: whether it is in a talk with that person.
     Talks(Device, Person, bool),
     /// `expect DEVICE ticks DESTINATION`, or `open`: whether the line of its checklist is ticked, fully or partly.
+    /// A line that waits for the person's own devices is not.
     Ticks(Device, Destination, bool),
 }
 
@@ -594,6 +601,7 @@ impl<'a> Words<'a> {
             "share" => Command::Share(self.destination()?, self.number()?),
             "use" => Command::Use(self.number()?),
             "remove-browser" => Command::RemoveBrowser,
+            "sign-in" => Command::SignIn,
             "note" => Command::Note,
             "move" => Command::Move(self.topic()?),
             "backups" => Command::SwitchBackups(match self.next()? {
@@ -660,6 +668,8 @@ impl<'a> Words<'a> {
             }
             "backup" => Command::Backup(self.number()?),
             "auto-backup" => Command::AutoBackup(self.number()?),
+            "rename" => Command::Rename(self.sibling(device)?, device_name(self.next()?)?),
+            "remove-named" => Command::RemoveNamed(self.sibling(device)?),
             "remove-device" => Command::RemoveDevice(self.sibling(device)?),
             _ => return None,
         })

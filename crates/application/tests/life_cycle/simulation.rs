@@ -471,7 +471,8 @@ impl Simulation {
                 let id = self.id_of(device, destination).await.expect("it is there");
                 let checklist = self.checklist(device).await;
                 let line = checklist.all_lines().find(|line| line.topic_id == id);
-                (line.map_or(!expected, |line| !line.is_open()), expected)
+                let is_ticked = line.map(|line| !line.is_open() && !line.awaits_own_devices);
+                (is_ticked.unwrap_or(!expected), expected)
             }
         };
         ensure!(0, found == expected, "{expectation:?}");

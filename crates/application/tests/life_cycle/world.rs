@@ -19,7 +19,7 @@ use kukuri_application::{
         pairing::{FakeLink, LinkFault},
         profile::{FakeArchives, FakeNode, FakeProfile, Fault},
     },
-    views::{BackupView, DeviceKind, Loss, PairingOffer},
+    views::{BackupView, Loss, PairingOffer},
 };
 use kukuri_domain::{AuthorId, PeerId, TopicName, UnixMs};
 use tokio::time::sleep;
@@ -76,7 +76,7 @@ const RESTORE_FAULTS: [Fault; 4] = [
 pub struct Machine {
     pub profile: FakeProfile,
     node: Option<FakeNode>,
-    browsers: Arc<MemoryBrowsers>,
+    pub browsers: Arc<MemoryBrowsers>,
 }
 
 impl World {
@@ -335,7 +335,7 @@ impl World {
         provider: &Client,
         offer: &PairingOffer,
         guest: Device,
-        kind: Option<DeviceKind>,
+        fault: Option<LinkFault>,
     ) -> [Result<(), Failure>; 2] {
         let is_used = self.machines.contains_key(&guest);
         if is_used {
@@ -343,9 +343,9 @@ impl World {
         }
         let used = self.machines.get(&guest).map(|used| used.profile.clone());
         let profile = used.unwrap_or_else(|| self.new_profile(guest));
-        let link = match kind {
-            Some(_) => self.link.clone(),
-            None => self.link.failing(LinkFault::Confirm),
+        let link = match fault {
+            Some(fault) => self.link.failing(fault),
+            None => self.link.clone(),
         };
         let ticket = pairing::parse_ticket(&offer.ticket, &link, self.now_at(guest));
         let ticket = ticket.expect("the offer is fresh");

@@ -257,6 +257,7 @@ fn devices() -> OwnDevicesView {
                 has_no_owner_keys: false,
             }],
             unpaired: vec![PeerId([5; 32])],
+            reported_on: Some(PeerId([5; 32])),
             lines: vec![ChecklistLine {
                 topic: "lobby".parse().expect("a name"),
                 topic_id: TopicId([3; 32]),
@@ -266,6 +267,8 @@ fn devices() -> OwnDevicesView {
                 },
                 heard: vec![author(None)],
                 unheard: vec![author(None)],
+                awaits_own_devices: true,
+                robbed: vec![author(None)],
                 is_quiet: false,
                 open_invites: Some(kukuri_application::views::OpenInvites {
                     count: 1,

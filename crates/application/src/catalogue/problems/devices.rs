@@ -24,8 +24,15 @@ problems! {
             "the other device still syncs with {peer_id}, which you removed",
             "相手のデバイスは、すでに外したデバイス {peer_id} とまだ同期しています",
             note = (
-                "remove it on the other device too, then pair again",
-                "相手のデバイスでもそのデバイスを外してから、もう一度追加してください"
+                "pair the other way round: make the pairing code on this device, and enter it on the other one",
+                "逆の向きで追加してください。このデバイスでペアリングコードを作り、相手のデバイスに入力します"
+            );
+        SyncOlderThanTheft => Refused,
+            "the other device still syncs as it did before you reported the theft, so a thief may take part",
+            "相手のデバイスは盗難を報告する前の同期を続けているため、盗んだ人が加わっているおそれがあります",
+            note = (
+                "pair the other way round: make the pairing code on this device, and enter it on the other one",
+                "逆の向きで追加してください。このデバイスでペアリングコードを作り、相手のデバイスに入力します"
             );
         OwnDevice => Refused,
             "this is the device that you are using",

@@ -31,7 +31,10 @@ problems! {
         GuestBrokeOff { cause: String } => Network,
             "{cause}",
             "もう一方のデバイスとの接続が切れました: {cause}",
-            note = ("the device was not added", "デバイスは追加されていません");
+            note = (
+                "the device was not added; if it has refused to pair, its screen says what to do",
+                "デバイスは追加されていません。そのデバイスが断った場合は、その画面に対処方法が表示されています"
+            );
         NotMadeFull { cause: String } => Refused,
             "the device was added, but not as a full one: {cause}",
             "デバイスは追加されましたが、全機能にはなっていません: {cause}",

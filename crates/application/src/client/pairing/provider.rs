@@ -1,13 +1,15 @@
 //! Pairing adds a new device to the user's account. This is the side of the device that already has the account.
 //!
 //! 1. `start` opens an endpoint and makes a ticket, which the user carries to the new device, the *guest*.
-//! 2. `run` waits for a guest that proves the ticket, and adds it to the private topics. If the ticket was shown on a
+//! 2. `run` waits for a guest that proves the ticket, and adds it to the user's devices. If the ticket was shown on a
 //!    screen, anybody who saw it could be that guest. So the user must first allow the guest, after comparing three
 //!    words that both devices show.
-//! 3. The guest gets the account's key, and confirms. Only then does a *full* device also get the member keys, with
-//!    which it can invite people and add further devices. A *limited* device never gets them.
+//! 3. The guest gets the account's key, and confirms. Only then does it get access to the private topics. A *full*
+//!    device also gets the member keys, with which it can invite people and add further devices. A *limited* device
+//!    never gets them.
 //!
-//! If a new guest breaks off before it has confirmed, it is removed again.
+//! If a new guest breaks off before it has confirmed, it is removed again. A guest that already had the account is
+//! never removed, even if this device has not heard of it: it may be the one on which the user has reported a theft.
 
 use std::time::Duration;
 
@@ -15,6 +17,7 @@ use kukuri_domain::{
     DeviceId, PeerId, SignedEvent, UnixMs, limits::PAIRING_ADDRESSES_MAX, roster::PairingTicket,
     wire::PairingReply,
 };
+use kukuri_protocol::safeguard::Safeguard;
 use tokio::time::timeout;
 use zeroize::Zeroizing;
 
@@ -161,10 +164,9 @@ impl Provider {
     async fn add(&self, guest: Box<dyn PairingGuest>) -> Result<PeerId, Failure> {
         let peer = guest.peer();
         let device = guest.device();
-        let was_known = self.has_device(peer, device).await?;
+        let was_known = self.has_account(guest.as_ref()) || self.has_device(peer, device).await?;
         if let Err(failure) = self.admit(guest).await {
-            // A new guest may be in some topics by now, so remove it. Leave a guest alone that was known before: it
-            // keeps what it had, and removing it again would overwrite what the user has said about its loss.
+            // A new guest may be among the user's devices by now, so remove it. Any other keeps what it had.
             if !was_known && self.has_device(peer, device).await? {
                 self.client.remove_device(peer, FAILED_GUEST).await?;
             }
@@ -183,6 +185,15 @@ impl Provider {
         Ok(peer)
     }
 
+    /// Whether the guest has proved that it already has the account key. Only a simulation switches the safeguard off.
+    fn has_account(&self, guest: &dyn PairingGuest) -> bool {
+        // A guest has one try, so the time that this comparison takes tells it nothing of use.
+        let expected = self
+            .ticket
+            .account_proof(guest.peer(), self.identity.expose());
+        guest.account_proof() == Some(expected) && Safeguard::KeepReturningGuests.is_on()
+    }
+
     /// Whether a private topic lists this endpoint or this device key among the user's devices.
     async fn has_device(&self, peer: PeerId, device: DeviceId) -> Result<bool, Failure> {
         let own = self.client.own_devices().await?.devices;
@@ -191,7 +202,7 @@ impl Provider {
             .any(|one| one.peer_id == peer || one.device == device))
     }
 
-    /// Adds the guest to the private topics. Then sends it the account's key and the signed statements that admit it.
+    /// Adds the guest to the user's devices. Then sends it the account's key and the signed statements that admit it.
     async fn admit(&self, guest: Box<dyn PairingGuest>) -> Result<(), Failure> {
         let peer = guest.peer();
         let device = guest.device();

@@ -1,12 +1,12 @@
 //! Tests of pairing a new device with an existing one, between whole nodes on fake ports.
 
-use kukuri_domain::{SignedEvent, UnixMs, roster::PairingTicket, wire::PairingReply};
+use kukuri_domain::{DeviceId, SignedEvent, UnixMs, roster::PairingTicket, wire::PairingReply};
 use rstest::rstest;
 
 use super::*;
 use crate::{
     client::ReadQuery,
-    ports::{PairingLink as _, SecretName},
+    ports::{PairingLink as _, SecretBytes, SecretName},
     testing::{
         contract::check_pairing_link,
         eventually,
@@ -165,7 +165,8 @@ async fn a_pairing_that_breaks_off_changes_neither_side(
     assert_eq!(state(), before);
     assert_eq!(home.other_devices().await, 0);
     let own = home.laptop.client.own_devices().await.expect("listed");
-    assert!(!own.is_closed && !own.checklist.is_open(), "{own:?}");
+    assert!(!own.is_closed, "{own:?}");
+    assert_eq!(own.checklist, Default::default());
 
     phone.set_fault(None);
     let offer = home.offer().await;
@@ -209,6 +210,55 @@ async fn a_known_device_stays_as_it_was_if_pairing_it_again_breaks_off() {
     let own = client.own_devices().await.expect("listed").devices;
     assert_eq!(own[1].topics, [family()]);
     assert_eq!(own[1].kind, Some(DeviceKind::Limited));
+}
+
+#[rstest]
+#[tokio::test(start_paused = true)]
+async fn a_device_of_the_account_that_the_provider_does_not_know_can_try_again(
+    #[values(LinkFault::Reply, LinkFault::EmptyReply, LinkFault::Confirm)] fault: LinkFault,
+) {
+    let home = Home::new().await;
+    // The laptop never hears of a device that a copy of its folder has paired.
+    let hub = Hub::new();
+    let profile = home.profile.fork();
+    let laptop = profile.start(&hub, &home.link).await;
+    let copy = Home {
+        hub,
+        link: home.link.clone(),
+        profile,
+        laptop,
+    };
+    let profile = home.new_profile();
+    copy.add(&profile, DeviceKind::Limited).await.stop().await;
+
+    let offer = home.offer().await;
+    let paired = pair(&profile, Replace::Never, &home.link.failing(fault), &offer).await;
+    assert_eq!(paired, Err(Code::Network));
+    assert_eq!(home.result(&offer).await, Err(Code::Network));
+    sleep(TOPICS_WITHIN).await;
+    let own = home.laptop.client.own_devices().await.expect("listed");
+    assert_eq!(own.checklist.removed, []);
+    assert_eq!(own.devices[1].topics, []);
+
+    home.add(&profile, DeviceKind::Limited).await;
+    let own = home.laptop.client.own_devices().await.expect("listed");
+    assert_eq!(own.devices[1].topics, [family()]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_guest_that_only_claims_to_have_the_account_is_removed_if_it_breaks_off() {
+    let home = Home::new().await;
+    let offer = home.offer().await;
+    let now = home.laptop.client.now();
+    let ticket = parse_ticket(&offer.ticket, &home.link, now).expect("valid");
+    let key = SecretBytes::new([3; 32]);
+    let proof = ticket.account_proof(home.link.guest_id(&key), &[4; 32]);
+    let connected = home
+        .link
+        .connect(&key, &ticket, DeviceId([5; 32]), Some(proof));
+    connected.await.expect("a reply").1.abort().await;
+    assert_eq!(home.result(&offer).await, Err(Code::Network));
+    assert_eq!(home.other_devices().await, 0);
 }
 
 #[tokio::test(start_paused = true)]

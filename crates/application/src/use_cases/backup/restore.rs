@@ -400,7 +400,7 @@ impl Restore {
                 .record_theft(&lost.iter().map(|(device, _)| *device).collect())
                 .await?;
         }
-        record_lost(self.book.as_ref(), &lost, loss, now.unix).await?;
+        record_lost(self.book.as_ref(), self.author, &lost, loss, now.unix).await?;
         let lost: BTreeSet<DeviceId> = lost.into_iter().map(|(device, _)| device).collect();
         for group in self.book.groups().await? {
             // A topic that was left needs no device.

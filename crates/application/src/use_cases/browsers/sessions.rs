@@ -250,6 +250,18 @@ impl Browsers {
         Ok(())
     }
 
+    /// Cancels every sign-in code, and then ends every session. Returns the number of sessions.
+    pub(crate) async fn sign_out_all(&self) -> Result<usize, Failure> {
+        self.end_codes().await?;
+        let state = self.state().await?;
+        let browsers = Vec::from_iter(signed_in(&state.records).map(|it| it.id.clone()));
+        drop(state);
+        for browser in &browsers {
+            self.sign_out(browser).await?;
+        }
+        Ok(browsers.len())
+    }
+
     /// Removes a signed-out browser from the user's list. Its changes to mailboxes stay revertible for a while.
     pub(crate) async fn forget(&self, browser: &BrowserId) -> Result<(), Failure> {
         let end = UnixMs(self.clock.now().unix.0 + REMOVAL_MS);

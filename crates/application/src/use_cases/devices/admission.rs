@@ -1,9 +1,10 @@
 //! Adds a new device during a pairing. This is the side of the *provider*, the device that made the ticket.
 //!
 //! The new device joins the *devices' topic*, the private topic through which a person's devices sync. It is first
-//! added as a *limited* device, which holds no member keys (`admit`). It gets the key that makes it a *full* device
-//! only after it has confirmed the pairing (`confirm`). So a device that breaks off has no key, and removing it again
-//! does not end the sync between the others. Must never add a device that the user has removed.
+//! added there as an *unconfirmed* and *limited* device, which holds no member keys (`admit`). It gets access to the
+//! other private topics, and the key that makes it a *full* device, only after it has confirmed the pairing
+//! (`confirm`). So a device that breaks off has gained nothing, and the other members never hear of it. Must never add
+//! a device that the user has removed.
 
 use std::collections::BTreeSet;
 
@@ -20,7 +21,7 @@ use crate::{
 };
 
 impl Devices {
-    /// Admits a device to every private topic of this person, and returns the membership log of the devices' topic.
+    /// Admits a device to the devices' topic, and returns that topic's membership log.
     ///
     /// It founds a new devices' topic if there is none, or if the present one is not trusted because of a lost device.
     pub(crate) async fn admit(
@@ -47,6 +48,8 @@ impl Devices {
             let limited = Description {
                 name: reviewed.record.names.get(&device).cloned(),
                 kind: Some(DeviceKind::Limited),
+                signed_out_for: Some(BTreeSet::new()),
+                is_unconfirmed: true,
                 ..Description::default()
             };
             shared.write_entries(vec![limited.write(device)?]).await?;
@@ -55,7 +58,7 @@ impl Devices {
             .group
             .command(Command::AddDevice { device, endpoint })
             .await?;
-        // The sync takes this lock too. It gives the new device access to the other private topics.
+        // The sync takes this lock too. It publishes the topics and keys that the new device will look for.
         drop(placing);
         self.sync_once().await?;
         let group = self.ports.book.group(id).await?;
@@ -73,12 +76,18 @@ impl Devices {
         record.removed.contains_key(&device) || is_reported
     }
 
-    /// Completes the pairing of an admitted device, and sends it the key of a full device if `kind` asks for that.
+    /// Completes the pairing of an admitted device. It gets access to the private topics, and the key of a full device
+    /// if `kind` asks for that.
     ///
     /// A device that is already full stays full.
     pub(crate) async fn confirm(&self, peer_id: PeerId, kind: DeviceKind) -> Result<(), Failure> {
         let _one_at_a_time = self.placing.lock().await;
-        let Reviewed { record, open, .. } = self.review(&BTreeSet::new()).await?;
+        let Reviewed {
+            record,
+            open,
+            others,
+            ..
+        } = self.review(&BTreeSet::new()).await?;
         let no_device = || DeviceProblem::NoDevice { peer_id };
         let (shared, entries) = open.ok_or_else(no_device)?;
         let mut places = shared.own.places().into_iter();
@@ -86,24 +95,31 @@ impl Devices {
             *endpoint == peer_id && !record.removed.contains_key(device)
         });
         let (device, _) = place.ok_or_else(no_device)?;
+        for topic in others.iter().filter(|topic| !topic.is_of_devices()) {
+            self.add_devices(topic, &[(device, peer_id)].into()).await?;
+        }
+        let is_full = kind == DeviceKind::Full && Safeguard::ShareMemberKeys.is_on();
+        let written = entries.description(device);
+        let confirmed = Description {
+            kind: if is_full { Some(kind) } else { written.kind },
+            is_unconfirmed: false,
+            ..written.clone()
+        };
         let mut writes = Vec::new();
-        if kind == DeviceKind::Full && Safeguard::ShareMemberKeys.is_on() {
-            let full = Description {
-                kind: Some(kind),
-                ..entries.description(device)
-            };
-            writes = vec![
-                full.write(device)?,
-                self.seal_common_key(&shared, device).await?,
-            ];
+        if confirmed != written {
+            writes.push(confirmed.write(device)?);
+        }
+        if is_full {
+            writes.push(self.seal_common_key(&shared, device).await?);
         }
         // Record the device as full before the key is sent: this node must know of every device that may have the key.
         let now = self.ports.clock.now().unix;
-        let is_full = !writes.is_empty();
         let updated = self.update(|record| {
             record.paired_at = Some(now);
+            let topic = record.topic_mut(shared.id());
+            topic.unconfirmed.remove(&device);
             if is_full {
-                record.topic_mut(shared.id()).see(device, DeviceKind::Full);
+                topic.see(device, DeviceKind::Full);
             }
         });
         updated.await?;

@@ -3,7 +3,8 @@
 //! The devices sync through a private topic, the *devices' topic*. A *full* device has that topic's member key, which
 //! cannot be revoked, so its thief could add devices there for ever. The topic is therefore *closed* when a full device
 //! is removed: the sync ignores it until the user pairs the devices again. It must never stay open while a full device
-//! may be lost. A *limited* device lacks that key, so its removal closes nothing.
+//! may be lost. A *limited* device lacks that key, so its removal closes the topic only if it was stolen: the user may
+//! then have removed the wrong device (see `check`).
 //!
 //! Leaving a topic also writes `RemoveDevice` statements. While only a part of a leave has arrived, it looks like a
 //! removal. Such a statement is a *doubt*: it only suspends the sync, until this device has compared its log with a
@@ -12,6 +13,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{DeviceId, EventId, TopicId, UnixMs};
+use kukuri_protocol::safeguard::Safeguard;
 
 use super::{lost_keys::is_exposed, own_keys::OwnKeys};
 use crate::{
@@ -30,6 +32,10 @@ pub(super) struct Evidence<'a> {
     pub(super) is_full: bool,
     /// Whether each device is full or limited, according to the entries of the devices' topic.
     pub(super) kinds: &'a BTreeMap<DeviceId, DeviceKind>,
+    /// The stolen devices according to those entries, each with the device that has reported the theft.
+    pub(super) thefts: &'a BTreeMap<DeviceId, DeviceId>,
+    /// The devices that have yet to confirm their pairing, according to those entries.
+    pub(super) unconfirmed: &'a BTreeSet<DeviceId>,
     /// This person's keys in the other private topics. For a topic to which this device has lost access, only the keys
     /// that were removed.
     pub(super) others: Vec<(TopicId, &'a OwnKeys)>,
@@ -50,10 +56,17 @@ pub(super) fn review(record: &mut Record, evidence: &Evidence<'_>) -> Doubts {
         return Doubts::new();
     }
     record_kinds(record, evidence);
-    // Record the devices that were removed from the devices' topic itself.
+    for (stolen, reporter) in evidence.thefts.iter().filter(|(_, it)| **it != me) {
+        record.thefts_elsewhere.insert(*stolen, Some(*reporter));
+    }
+    // Record the devices that were removed from the devices' topic itself. The guest of a failed pairing is no loss.
+    let is_failed_guest = |device: DeviceId| {
+        let mut others = evidence.others.iter();
+        evidence.unconfirmed.contains(&device) && others.all(|(_, own)| own.added(device).is_none())
+    };
     for (key, put_out) in shared
         .removals()
-        .filter(|(_, put_out)| put_out.device != me)
+        .filter(|(_, put_out)| put_out.device != me && !is_failed_guest(put_out.device))
     {
         if let Some(added) = key.added.get(&put_out.device) {
             let removal = Removal {
@@ -79,7 +92,13 @@ pub(super) fn review(record: &mut Record, evidence: &Evidence<'_>) -> Doubts {
         let is_by_user = removal.loss.is_some();
         // Without the member key, this device cannot take away the removed one's access to the devices' topic.
         let stays = shared.has_place(*device) && !evidence.is_full;
+        // A device that has not confirmed its pairing was stolen before this topic was founded. Only a simulation
+        // switches the safeguard off.
+        let is_stolen = evidence.thefts.contains_key(device)
+            && !evidence.unconfirmed.contains(device)
+            && Safeguard::AwaitOwnDevices.is_on();
         status = match record.kind(id, *device) {
+            _ if is_stolen => Status::Closed,
             // A limited device is harmless, unless the user has removed it here and it would keep its access.
             Some(DeviceKind::Limited) if !(is_by_user && stays) => continue,
             // The device's kind is not known yet. Its removal may have arrived before the entry that calls it limited,
@@ -88,6 +107,9 @@ pub(super) fn review(record: &mut Record, evidence: &Evidence<'_>) -> Doubts {
             _ => Status::Closed,
         };
         if status == Status::Closed {
+            if !is_by_user {
+                record.thefts_elsewhere.entry(*device).or_default();
+            }
             break;
         }
     }
@@ -124,6 +146,7 @@ fn record_kinds(record: &mut Record, evidence: &Evidence<'_>) {
         }
     }
     topic.paired = shared.places().into_keys().collect();
+    topic.unconfirmed = &topic.paired & evidence.unconfirmed;
 }
 
 /// Looks in the other private topics for full devices that were removed there after their pairing.
@@ -209,6 +232,7 @@ mod tests {
         is_full: bool,
         kind: Option<DeviceKind>,
         is_compared: bool,
+        is_stolen: bool,
     }
 
     fn case(kind: Option<DeviceKind>) -> Case {
@@ -222,6 +246,7 @@ mod tests {
             is_full: true,
             kind,
             is_compared: true,
+            is_stolen: false,
         }
     }
 
@@ -257,12 +282,15 @@ mod tests {
             let family = keys([self.family.clone()]);
             let kinds = self.kind.map(|kind| (device(OTHER), kind));
             let compared = self.is_compared.then_some(EventId([OTHER; 32]));
+            let theft = self.is_stolen.then_some((device(OTHER), device(FOUNDER)));
             let evidence = Evidence {
                 me: device(ME),
                 id: SHARED,
                 shared: &shared,
                 is_full: self.is_full,
                 kinds: &kinds.into_iter().collect(),
+                thefts: &theft.into_iter().collect(),
+                unconfirmed: &BTreeSet::new(),
                 others: vec![(TopicId([2; 32]), &family)],
                 compared: &compared.into_iter().collect(),
                 now: UnixMs(100),
@@ -284,6 +312,8 @@ mod tests {
     #[case::the_log_puts_out_a_full_device(case(Some(Full)).put_out(OTHER), Status::Closed, true)]
     #[case::the_log_puts_out_the_founder(case(None).put_out(FOUNDER), Status::Closed, false)]
     #[case::the_log_puts_out_a_limited_one(case(Some(Limited)).put_out(OTHER), Status::Open, true)]
+    #[case::the_limited_one_was_stolen(
+        case(Some(Limited)).put_out(OTHER).with(|case| case.is_stolen = true), Status::Closed, true)]
     #[case::the_entry_has_not_arrived(case(None).put_out(OTHER), Status::Suspended, true)]
     #[case::an_earlier_release_put_it_out(
         case(None).put_out(OTHER).with(|case| case.record = Record::default()), Status::Open, true)]

@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kukuri_domain::{DeviceId, PeerId, TopicId, event::Profile};
+use kukuri_domain::{DeviceId, PeerId, TopicId, UnixMs, event::Profile};
 use serde::{Deserialize, Serialize};
 
 use super::{Devices, PrivateTopic, entries::Entries, json, write};
@@ -38,6 +38,18 @@ pub(crate) struct Description {
     /// The devices that it knows to be removed.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) removed: BTreeMap<DeviceId, Removal>,
+    /// The stolen devices whose theft the user has reported on it.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) thefts: BTreeSet<DeviceId>,
+    /// The stolen devices after whose theft it has signed out its browsers. `None` if an older version wrote the entry.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) signed_out_for: Option<BTreeSet<DeviceId>>,
+    /// When that last ended a session.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) signed_out_at: Option<UnixMs>,
+    /// Whether it has yet to confirm its pairing. The device that pairs it writes this.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(super) is_unconfirmed: bool,
     /// The unfinished lines of its checklist. They stay JSON here and are parsed one by one, so that a line of a later
     /// version does not make the others unreadable.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -146,6 +158,10 @@ impl Devices {
             had_owner_keys: Some(!owner_keys.is_empty() || written.had_owner_keys == Some(true)),
             owner_keys: Some(owner_keys),
             removed,
+            thefts: record.checked_thefts().map(|(stolen, _)| stolen).collect(),
+            signed_out_for: Some(record.signed_out_for.clone()),
+            signed_out_at: record.signed_out_at,
+            is_unconfirmed: false,
             open: written.open.clone(),
         };
         if description != written {

@@ -99,6 +99,19 @@ impl Entries {
         all.filter_map(|(device, description)| Some((*device, description.had_owner_keys?)))
     }
 
+    /// The stolen devices, each with a device that says that the user has reported the theft there.
+    pub(super) fn thefts(&self) -> impl Iterator<Item = (DeviceId, DeviceId)> {
+        let all = self.descriptions.iter();
+        all.flat_map(|(reporter, it)| it.thefts.iter().map(|stolen| (*stolen, *reporter)))
+    }
+
+    /// The devices that have yet to confirm their pairing.
+    pub(super) fn unconfirmed(&self) -> BTreeSet<DeviceId> {
+        let all = self.descriptions.iter();
+        let unconfirmed = all.filter(|(_, description)| description.is_unconfirmed);
+        unconfirmed.map(|(device, _)| *device).collect()
+    }
+
     /// The names of devices, without invalid ones.
     pub(super) fn names_of_devices(&self) -> impl Iterator<Item = (DeviceId, String)> {
         self.descriptions

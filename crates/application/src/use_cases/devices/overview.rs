@@ -10,9 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kukuri_domain::{DeviceId, PeerId};
 use kukuri_protocol::safeguard::Safeguard;
 
-use super::{
-    Devices, PrivateTopic, entries::Entries, lost_keys::rests_on_stolen_keys, merge::Item,
-};
+use super::{Devices, PrivateTopic, entries::Entries, merge::Item};
 use crate::{
     Failure,
     engine::talks::all_talks,
@@ -21,7 +19,8 @@ use crate::{
 };
 
 impl Devices {
-    /// Lists this person's devices that have access to a private topic, this one first. `recovery` adds the checklist.
+    /// Lists this person's devices that have access to a private topic or are awaited after a theft, this one first.
+    /// `recovery` adds the checklist.
     pub(crate) async fn list(&self) -> Result<OwnDevicesView, Failure> {
         let topics = self.private_topics().await;
         let record = self.record().await?;
@@ -48,24 +47,31 @@ impl Devices {
         };
         // Merge what each topic knows of a device: when it was first added, when it was last seen, and where it has
         // access.
+        let new_view = |device: DeviceId, peer_id: PeerId| {
+            let added = topics.iter().filter_map(|topic| topic.own.added(device));
+            OwnDeviceView {
+                peer_id,
+                device,
+                is_this: device == me,
+                since: added.map(|added| added.at).min(),
+                last_seen: None,
+                topics: Vec::new(),
+                lacks: missing.get(&device).copied(),
+                name: self.name_of(&record, device),
+                kind: kind_of(device),
+                has_no_owner_keys: record.has_no_owner_keys(device),
+                only_owner_keys: Vec::new(),
+            }
+        };
         let mut devices: BTreeMap<PeerId, OwnDeviceView> = BTreeMap::new();
+        for (device, peer_id) in record.awaited_devices(me) {
+            devices.insert(peer_id, new_view(device, peer_id));
+        }
         for topic in &topics {
             for (device, peer_id) in places(&record, topic) {
-                let since = topic.own.added(device).map(|added| added.at);
-                let view = devices.entry(peer_id).or_insert_with(|| OwnDeviceView {
-                    peer_id,
-                    device,
-                    is_this: device == me,
-                    since,
-                    last_seen: None,
-                    topics: Vec::new(),
-                    lacks: missing.get(&device).copied(),
-                    name: self.name_of(&record, device),
-                    kind: kind_of(device),
-                    has_no_owner_keys: record.has_no_owner_keys(device),
-                    only_owner_keys: Vec::new(),
-                });
-                view.since = view.since.min(since);
+                let view = devices
+                    .entry(peer_id)
+                    .or_insert_with(|| new_view(device, peer_id));
                 view.last_seen = view
                     .last_seen
                     .max(topic.roster.seen_at.get(&peer_id).copied());
@@ -127,19 +133,16 @@ impl Devices {
     }
 
     /// Lists the other devices that have access to a topic in this person's name, and are neither paired nor removed.
-    ///
-    /// It omits those that have access only through stolen keys, because replacing the keys shuts them out. A known
-    /// limited device stays listed: it is no copy from a backup, and may know topics that this device does not.
+    /// After a theft it also lists the awaited devices that have lost their access.
     pub(crate) fn unpaired(&self, record: &Record, topics: &[PrivateTopic]) -> Vec<PeerId> {
         let open = self.find_shared(record, topics);
         let all = topics.iter().flat_map(|topic| places(record, topic));
         let unpaired = all.filter(|(device, _)| {
             *device != self.me()
                 && !record.removed.contains_key(device)
-                && !open.is_some_and(|shared| shared.own.has_place(*device))
-                && (record.is_limited(*device)
-                    || !rests_on_stolen_keys(record, *device, topics.iter().map(|it| &it.own)))
+                && !open.is_some_and(|shared| shared.has_paired(record, *device))
         });
+        let unpaired = unpaired.chain(record.awaited_devices(self.me()));
         let unpaired: BTreeSet<PeerId> = unpaired.map(|(_, endpoint)| endpoint).collect();
         unpaired.into_iter().collect()
     }
@@ -198,16 +201,6 @@ fn is_open(record: &Record, topic: &PrivateTopic) -> bool {
 }
 
 /// This person's devices that have access to a topic.
-///
-/// In a closed devices' topic, only those count that were paired before it closed, because a thief can add any number.
 fn places(record: &Record, topic: &PrivateTopic) -> BTreeMap<DeviceId, PeerId> {
-    let mut places = topic.own.places();
-    if let Some(known) = record.topics.get(&topic.id())
-        && known.status() == Status::Closed
-    {
-        places.retain(|device, _| {
-            known.paired.contains(device) && !record.removed.contains_key(device)
-        });
-    }
-    places
+    record.trusted_places(topic.id(), topic.own.places())
 }

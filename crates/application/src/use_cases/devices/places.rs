@@ -53,7 +53,10 @@ impl Devices {
         self.put_out_removed(&reviewed).await?;
         if let Some((shared, entries)) = &reviewed.open {
             let mut paired = shared.own.places();
-            paired.retain(|device, _| !reviewed.record.removed.contains_key(device));
+            let record = &reviewed.record;
+            paired.retain(|device, _| {
+                shared.has_paired(record, *device) && !record.removed.contains_key(device)
+            });
             let topics = reviewed.others.iter();
             let topics: Vec<&PrivateTopic> =
                 topics.filter(|topic| !topic.is_of_devices()).collect();
@@ -109,6 +112,8 @@ impl Devices {
             shared: &shared.own,
             is_full: shared.roster.has_member_key,
             kinds: &entries.kinds(),
+            thefts: &entries.thefts().collect(),
+            unconfirmed: &entries.unconfirmed(),
             others: logs.iter().map(|(id, own)| (*id, own)).collect(),
             compared: &compared,
             now: self.ports.clock.now().unix,
@@ -129,7 +134,7 @@ impl Devices {
         });
         let (record, doubts) = updated.await?;
         if record.status(id) == Status::Closed {
-            tracing::warn!("a full device was removed, so the sync between devices has ended");
+            tracing::warn!("a device was lost, so the sync between devices has ended");
             // Wake the sync, which copies the preferences out of the closed topic.
             self.changed();
         }
@@ -166,11 +171,11 @@ impl Devices {
     /// the loss is written into the membership log of each private topic to which one of them has access.
     async fn report_losses(&self, reviewed: &Reviewed) -> Result<(), Failure> {
         let record = &reviewed.record;
-        let shared = reviewed.open.as_ref().map(|(shared, _)| &shared.own);
+        let shared = reviewed.open.as_ref().map(|(shared, _)| shared);
         let is_unpaired = |device: &DeviceId| {
             *device != self.me()
                 && !record.removed.contains_key(device)
-                && !shared.is_some_and(|shared| shared.has_place(*device))
+                && !shared.is_some_and(|shared| shared.has_paired(record, *device))
         };
         for topic in &reviewed.others {
             if topic.is_of_devices() || !topic.own.places().keys().any(is_unpaired) {
@@ -210,7 +215,7 @@ impl Devices {
     /// Gives access to each paired device that this device's member key has never added.
     ///
     /// The check is per key, so that a person who returns to a topic with a new key gets all their devices back.
-    async fn add_devices(
+    pub(super) async fn add_devices(
         &self,
         topic: &PrivateTopic,
         paired: &BTreeMap<DeviceId, PeerId>,

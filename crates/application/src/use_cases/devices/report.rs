@@ -5,6 +5,8 @@
 //! writes as he likes. But he cannot change what had arrived before the report. So the new topic gets only what the
 //! report lists, and must never get more because of a write's author or time (ADR 0099).
 //!
+//! The user's notes, and the direct messages that she began, are replaced and copied in the same way.
+//!
 //! The time of the report, and the topics that were left shortly before it, go into the device record.
 
 use std::collections::BTreeSet;
@@ -16,10 +18,7 @@ use serde::{Deserialize, Serialize};
 use super::{lost_keys::open_thefts, own_keys::OwnKeys};
 use crate::{
     Failure,
-    engine::{
-        Roster, members,
-        topic_names::{can_be_recreated, list_left},
-    },
+    engine::{Roster, members, topic_names::list_left},
     ports::{EventStore, RecordKey, TopicBook},
     use_cases::device_record::{Record, THEFT_REPORTED_WITHIN_MS},
     views::Role,
@@ -67,16 +66,24 @@ impl Reports<'_> {
         if devices.is_empty() {
             return Ok(());
         }
+        let record = Record::load(self.book).await?;
+        let same_thefts = devices
+            .iter()
+            .filter_map(|it| record.find_theft_awaiting(*it));
+        let same_thefts: BTreeSet<DeviceId> = same_thefts.collect();
         for topic in self.book.list_joined().await? {
             let Some(roster) = self
                 .find_own_topic(topic.id)
                 .await?
-                .filter(|_| can_be_recreated(&topic))
+                .filter(|_| !topic.name.is_of_devices())
             else {
                 continue;
             };
             // If an earlier thief still has a valid key, keep the report of that theft: he may have written since.
-            let mut report = match self.find_for_open_thefts(topic.id, &roster).await? {
+            // The same holds if the user has at first removed the wrong device.
+            let stored = self.book.record(KEY.join(topic.id)).await?;
+            let same = stored.filter(|report| !report.devices.is_disjoint(&same_thefts));
+            let mut report = match self.find_for_open_thefts(topic.id, &roster).await?.or(same) {
                 Some(earlier) => earlier,
                 None => self.make(topic.id, &roster).await?,
             };
@@ -144,7 +151,7 @@ impl Reports<'_> {
     /// Returns the report for the thieves who still have a key of the topic, or `None` if there is no such thief.
     ///
     /// The report is empty if the theft was reported on another device, or before this device had the topic.
-    async fn find_for_open_thefts(
+    pub(crate) async fn find_for_open_thefts(
         &self,
         topic: TopicId,
         roster: &Roster,

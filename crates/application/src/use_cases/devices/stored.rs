@@ -15,13 +15,13 @@ use kukuri_domain::{
     topic::GroupId,
 };
 
-use super::own_keys::OwnKeys;
+use super::{check::Inventory, own_keys::OwnKeys};
 use crate::{
     Failure,
     catalogue::problems::DeviceProblem,
     engine::Roster,
     ports::{GroupSecretName, TopicBook, founded_name},
-    use_cases::device_record::{Record, Removal, devices_topics},
+    use_cases::device_record::{Record, Removal, Status, devices_topics},
     views::{DeviceKind, KeyKind, Loss, MissingKeyView},
 };
 
@@ -40,17 +40,22 @@ pub(crate) async fn removed_endpoints(book: &dyn TopicBook) -> Result<BTreeSet<P
 
 /// Records the devices that the user named as lost when restoring a profile.
 ///
-/// If one of them is a full device, the node closes the devices' topic before it gives any device access or a key.
+/// A theft closes the devices' topic at once. If a wiped device was a full one, the node closes it before it gives any
+/// device access or a key.
 pub(crate) async fn record_lost(
     book: &dyn TopicBook,
+    person: AuthorId,
     lost: &[(DeviceId, PeerId)],
     loss: Loss,
     now: UnixMs,
 ) -> Result<(), Failure> {
+    let inventory = Inventory::take(book, person).await?;
     let recorded = Record::update(book, |record| {
         if lost.is_empty() {
             // The device that has `reported` a loss replaces the keys that the lost device held. No device is lost now,
             // so the one that made the backup still does that work, and this copy must not repeat it.
+            let thefts = Vec::from_iter(record.reported_thefts().map(|(stolen, _)| (stolen, None)));
+            record.thefts_elsewhere.extend(thefts);
             record.reported.clear();
         }
         for &(device, endpoint) in lost {
@@ -61,6 +66,9 @@ pub(crate) async fn record_lost(
             };
             record.remove(device, removal);
             record.reported.insert(device);
+            if !loss.is_wiped {
+                inventory.begin_check(record, device);
+            }
         }
     });
     recorded.await.map(drop)
@@ -69,6 +77,7 @@ pub(crate) async fn record_lost(
 /// Refuses to pair into a devices' topic that is not safe from a device which this one has removed.
 ///
 /// That is so if the removed device still has access to the topic, or was a full device there and so has its key.
+/// After a theft it is so for every topic from before the report, because the user may have removed the wrong device.
 pub(crate) async fn check_devices_topic(
     book: &dyn TopicBook,
     roster: &Roster,
@@ -83,6 +92,21 @@ pub(crate) async fn check_devices_topic(
             let peer_id = removal.endpoint;
             return Err(DeviceProblem::RemovedDeviceThere { peer_id }.into());
         }
+    }
+    let is_closed = record.status(id) == Status::Closed;
+    let founded_at = statements(roster)
+        .next()
+        .and_then(|it| roster.written_at.get(&it.id()));
+    let is_older = |stolen: DeviceId| {
+        let reported_at = record.thefts[&stolen].reported_at;
+        record.current != Some(id)
+            && founded_at.map(|at| at.secs()) <= reported_at.map(UnixMs::secs)
+    };
+    if record
+        .checked_thefts()
+        .any(|(stolen, _)| is_closed || is_older(stolen))
+    {
+        return Err(DeviceProblem::SyncOlderThanTheft.into());
     }
     Ok(())
 }

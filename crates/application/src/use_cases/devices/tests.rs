@@ -114,6 +114,15 @@ impl Device {
         Ok(Self::start(profile, &self.hub, link).await)
     }
 
+    /// Pairs a running device again, as a full one, and gives both the time to sync.
+    pub(crate) async fn pair_again(&self, guest: Self) -> Self {
+        let profile = guest.profile.clone();
+        drop(guest);
+        let guest = self.pair_profile(profile, DeviceKind::Full).await;
+        sleep(OUTAGE).await;
+        guest.expect("paired again")
+    }
+
     /// Pairs a new device, and waits until it has the topics and has stated its kind.
     pub(crate) async fn paired(&self, kind: DeviceKind) -> Self {
         let profile = self.new_profile();
@@ -301,14 +310,14 @@ async fn joins_leaves_mutes_and_read_marks_reach_the_other_device(
 
 #[tokio::test(start_paused = true)]
 async fn a_device_whose_admission_fails_at_any_write_can_be_removed() {
-    let mut was_in_a_topic = false;
+    let mut was_listed = false;
     for writes in 0..30 {
         let laptop = Device::first().await;
         let book = laptop.profile.book();
         let before = laptop.state().await;
         book.set_fault_after(writes, FULL);
         let Err(code) = laptop.pair().await else {
-            assert!(was_in_a_topic, "no admission failed halfway");
+            assert!(was_listed, "no admission failed halfway");
             return;
         };
         assert_eq!(code, Code::DiskFull, "after {writes} writes");
@@ -316,7 +325,8 @@ async fn a_device_whose_admission_fails_at_any_write_can_be_removed() {
         book.set_fault(None);
         sleep(OUTAGE).await;
         for (peer, topics) in laptop.others().await {
-            was_in_a_topic |= !topics.is_empty();
+            was_listed = true;
+            assert_eq!(topics, [], "after {writes} writes");
             laptop
                 .client
                 .remove_device(peer, Default::default())

@@ -4,13 +4,16 @@
 //! asking an admin for a new member key. When no step is left, other devices must confirm that they know of the
 //! removal. Such a device is a *witness*.
 //!
-//! A line is ticked only on the device on which the user reported the loss. Her other devices cannot tell a theft from
-//! a dead laptop, so they show a line only while the lost device or one of its keys is in.
+//! A line is ticked only on the device on which the user reported the loss. Her other devices lack her
+//! answers and all-clears, so they show a line only while the lost device or one of its keys is in. A device that knows
+//! of a theft which was reported elsewhere shows no tick at all, not even for an earlier loss.
 //!
 //! `cure` chooses the step by the membership log. `evidence` decides when the line of a wiped device is ticked, and
-//! `theft` that of a stolen one, with the people whom `newcomers` names. `ticks` stores the outcome, and `upgrade`
-//! keeps the ticks of version 0.4.0. The module `shared` exchanges open lines with the user's other devices; a variable
-//! of that name is the private topic through which those devices sync.
+//! `theft` that of a stolen one, with the people whom `newcomers` names and the devices and thefts that `waits` finds.
+//! `ticks` stores the outcome, and `upgrade` keeps the ticks of version 0.4.0.
+//!
+//! The module `shared` exchanges open lines with the user's other devices; a variable of that name is the private topic
+//! through which those devices sync.
 //!
 //! Building the checklist takes no lock, so it answers even while a sync waits for the network.
 
@@ -21,11 +24,13 @@ mod shared;
 mod theft;
 mod ticks;
 mod upgrade;
+mod waits;
 
 use std::collections::BTreeSet;
 
 use futures_util::future::BoxFuture;
-use kukuri_domain::AuthorId;
+use kukuri_domain::{AuthorId, PeerId};
+use kukuri_protocol::safeguard::Safeguard;
 
 use super::{Recovery, disputes::is_locked_out, still_in::still_in};
 use crate::{
@@ -40,12 +45,15 @@ use crate::{
 };
 use cure::{TopicFacts, cure};
 use evidence::{add_evidence, await_witnesses, has_line};
+use theft::Review;
+use waits::Waits;
 
 impl Recovery {
     /// Builds the checklist: what is left to do after devices were removed, here and on the paired devices.
     pub(crate) async fn checklist(&self) -> Result<ChecklistView, Failure> {
         let topics = self.devices.private_topics().await;
         let record = self.devices.record().await?;
+        let reported_on = find_reporter(&record, &topics);
         let mut checklist = match self.devices.find_shared(&record, &topics) {
             Some(shared) => {
                 let entries = self.devices.entries(shared).await?;
@@ -58,6 +66,7 @@ impl Recovery {
             None => self.own_checklist(record, &topics).await?,
         };
         let me = self.ports.identity.author();
+        checklist.reported_on = reported_on;
         checklist.still_in = still_in(&topics, me);
         let disputes = self.list_disputes_in(&topics).await?;
         checklist.disputes = disputes.iter().map(|it| it.view(me)).collect();
@@ -67,8 +76,10 @@ impl Recovery {
         Ok(checklist)
     }
 
-    /// Makes each topic ask its members to confirm the removals, and sends the open lines to the paired devices.
+    /// Signs out the browsers after a theft, makes each topic ask its members to confirm the removals, and sends the
+    /// open lines to the paired devices.
     pub(super) async fn follow_checklist(&self) -> Result<(), Failure> {
+        self.sign_out_browsers().await?;
         let mut record = self.devices.record().await?;
         let shared = self.devices.shared().await?;
         if record.removed.is_empty() && shared.is_none() {
@@ -119,7 +130,8 @@ impl Recovery {
 
     /// Builds one line for each private topic that a removed device may know.
     ///
-    /// It stores what it finds after a theft: the ticks, and in the device record, also in `record`, further stolen keys.
+    /// It stores what it finds after a theft: the ticks, and in the device record, also in `record`, further stolen
+    /// keys and the devices to wait for.
     fn lines<'a>(
         &'a self,
         record: &'a mut Record,
@@ -132,12 +144,24 @@ impl Recovery {
             }
             let talks = all_talks(self.ports.store.as_ref()).await?;
             let mailboxes = self.ports.book.record(CHOICES).await?.unwrap_or_default();
+            // Review every topic first, because one may show a device for which the lines of all others must wait.
+            let mut reviews = Vec::new();
             for topic in topics {
-                if !has_line(record, topic, self.devices.me()) {
-                    continue;
+                if has_line(record, topic, self.devices.me()) {
+                    let facts = TopicFacts::of(topic.id(), &topic.own, &topic.roster, &talks);
+                    let review = self.review_thefts(record, topics, topic, &facts).await?;
+                    reviews.push((topic, review));
                 }
+            }
+            let waits = self.find_waits(record, topics, &reviews).await?;
+            // Only a simulation switches the safeguard off.
+            let is_reported_elsewhere = record.other_reporters().next().is_some()
+                && Safeguard::TickOnlyWhereReported.is_on();
+            for (topic, review) in &reviews {
                 let facts = TopicFacts::of(topic.id(), &topic.own, &topic.roster, &talks);
-                let Some(mut line) = self.line(record, topics, topic, &facts).await? else {
+                let line = self.line(record, topic, &facts, review, &waits).await?;
+                let Some(mut line) = line.filter(|line| line.is_open() || !is_reported_elsewhere)
+                else {
                     continue;
                 };
                 line.has_shared_secret = topic.own.has_shared_secret;
@@ -156,16 +180,16 @@ impl Recovery {
         })
     }
 
-    /// Builds the line of one of the running `topics`. Returns `None` if this device has nothing to say about it.
+    /// Builds the line of a running topic. Returns `None` if this device has nothing to say about it.
     async fn line(
         &self,
-        record: &mut Record,
-        topics: &[PrivateTopic],
+        record: &Record,
         topic: &PrivateTopic,
         facts: &TopicFacts<'_>,
+        review: &Review,
+        waits: &Waits,
     ) -> Result<Option<ChecklistLine>, Failure> {
         let me = self.ports.identity.author();
-        let review = self.review_thefts(record, topics, topic, facts).await?;
         let mut line = ChecklistLine::new(topic.topic.name(), topic.id(), cure(record, facts));
         let is_cured = line.cure == Cure::ShutOut;
         // The user's notes are a topic without another person, so no witness could ever close its line.
@@ -173,7 +197,8 @@ impl Recovery {
             return Ok(None);
         }
         if review.is_open() {
-            self.judge_theft(&mut line, record, topic, &review).await?;
+            self.judge_theft(&mut line, record, topic, review, waits)
+                .await?;
         } else if is_cured {
             let has_wiped = review.has_unticked_wiped(record);
             if has_wiped {
@@ -240,4 +265,13 @@ impl Recovery {
         let senders: BTreeSet<AuthorId> = requests.iter().map(|request| request.by).collect();
         Ok(senders.into_iter().collect())
     }
+}
+
+/// Finds the device that has the checklist for a theft which was not reported here, unless it is lost itself.
+fn find_reporter(record: &Record, topics: &[PrivateTopic]) -> Option<PeerId> {
+    let mut reporters = record.other_reporters().flatten();
+    let reporter = reporters
+        .find(|it| !record.removed.contains_key(it) && !record.thefts_elsewhere.contains_key(it))?;
+    let added = topics.iter().find_map(|topic| topic.own.added(reporter))?;
+    Some(added.endpoint)
 }

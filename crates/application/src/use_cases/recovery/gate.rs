@@ -106,6 +106,17 @@ impl Recovery {
                 if !claims.is_empty() || roster.is_unanswered || roster.key_request.is_some() {
                     gate.exposed.insert((id, me));
                 }
+                // A device that the user has yet to pair again may be the stolen one, if she has removed another.
+                let mut lines = checklist.lines.iter();
+                if lines.any(|line| line.topic_id == id && line.awaits_own_devices)
+                    && topic
+                        .own
+                        .places()
+                        .values()
+                        .any(|it| checklist.unpaired.contains(it))
+                {
+                    gate.exposed.insert((id, me));
+                }
                 // The topic is also unsafe for people who are recovering from a loss: their request for a new member key is
                 // not confirmed yet, or their restored device does not know this one yet.
                 let askers = self.list_askers(&topic).await?.into_iter();

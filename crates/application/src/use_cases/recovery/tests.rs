@@ -8,6 +8,7 @@ mod gate;
 mod losses;
 mod moves;
 mod new_keys;
+mod own_devices;
 mod shared_secret;
 mod small_stack;
 mod talks;

@@ -24,6 +24,9 @@ use crate::{
     views::StillInView,
 };
 
+/// A set of pairs: a topic, and a person who writes in it.
+pub(super) type People = BTreeSet<(TopicId, AuthorId)>;
+
 /// The running private topics that a thief of one of this person's devices can read.
 #[derive(Debug, Default)]
 pub(crate) struct Thefts {
@@ -81,6 +84,44 @@ impl Recovery {
         }
         thefts.readable = &thefts.with_keys | &thefts.with_place;
         Ok(thefts)
+    }
+
+    /// Lists the people of whose theft one of the running `topics` shows a sign. Only the topics in `named` are
+    /// searched for an owner's claim that she has recreated them.
+    pub(super) async fn list_robbed(
+        &self,
+        topics: &[PrivateTopic],
+        named: BTreeSet<TopicId>,
+    ) -> Result<People, Failure> {
+        // The signs are devices that other people have removed from only some topics, devices that have removed each
+        // other, lost devices that still have access to a direct message, and open requests for a new key.
+        let mut robbed = People::new();
+        for warning in still_in(topics, self.ports.identity.author()) {
+            robbed.insert((warning.topic_id, warning.person.pubkey));
+        }
+        for dispute in self.list_disputes_in(topics).await? {
+            robbed.insert((dispute.topic, dispute.person));
+        }
+        for talk in self.list_talks_with_lost_device().await? {
+            robbed.insert((talk.topic, talk.person));
+        }
+        // Only a simulation switches the safeguard off.
+        for topic in topics
+            .iter()
+            .filter(|_| Safeguard::SpareDuringKeyRequest.is_on())
+        {
+            let askers = self.list_askers(topic).await?.into_iter();
+            robbed.extend(askers.map(|person| (topic.id(), person)));
+        }
+        let offers = self.notices().list_offers().await?;
+        let dismissed = self.devices.preferences.reader().await?.dismissed().await?;
+        for topic in named {
+            // An owner who says that the topic was recreated has been robbed, unless the user dismissed that claim.
+            let mut claims = self.notices().claims_on(topic, &offers).await?;
+            claims.retain(|claim| !dismissed.contains(&claim.event));
+            robbed.extend(claims.iter().map(|claim| (topic, claim.by)));
+        }
+        Ok(robbed)
     }
 
     /// Lists the direct messages to which a lost device of the other person still has access.

@@ -252,13 +252,12 @@ impl Model {
         self.record_devices(provider, What::AddedDevice);
     }
 
-    /// The provider has given the guest places, and has put it out again unless they were paired before.
+    /// The provider has added the guest to its circle, and has put it out again if it was new to the account.
     pub fn break_off_pairing(&mut self, provider: Device, guest: Device) {
         self.open_circle(provider);
         if self.devices.contains_key(&guest) && !self.sync_together(provider, guest) {
             let sends = self.devices[&provider].sends.clone();
             self.state(guest).receives.extend(sends);
-            self.remove_device(provider, guest, false);
         }
         self.record_devices(provider, What::AddedDevice);
     }
@@ -355,6 +354,7 @@ impl Model {
         let is_limited = lost.full.is_none() && lost.sponsor.is_none();
         let is_expelled = is_paired
             && is_limited
+            && lost.is_gone
             && remover.is_syncing
             && remover.sponsor.is_none()
             && remover.full == Some(Certain);
@@ -368,7 +368,7 @@ impl Model {
         if is_sound {
             let state = self.state(by);
             state.has_removed.insert(device);
-            if is_paired && (lost.full.is_some() || remover.full.is_none()) {
+            if is_paired && (lost.full.is_some() || remover.full.is_none() || !lost.is_gone) {
                 state.sends.clear();
             }
         }

@@ -1,8 +1,6 @@
 //! Invariant 24 for browsers: a removal ends the session, closes the invites or names their topics, and names
 //! who has come by them.
 
-use std::collections::btree_map::Entry;
-
 use kukuri_application::{
     Client,
     browsers::SignInStep,
@@ -15,7 +13,7 @@ use super::*;
 
 /// The browser that a device has signed in.
 pub(super) struct Browser {
-    id: BrowserId,
+    pub(super) id: BrowserId,
     cookie: String,
     /// The tickets that it has made.
     tickets: Vec<u32>,
@@ -117,17 +115,30 @@ impl Simulation {
         client: &Client,
         request: Request,
     ) -> Result<Value, Failure> {
-        client.serve_browsers().await?;
-        let browser = match self.browsers.entry(device) {
-            Entry::Occupied(known) => known.into_mut(),
-            Entry::Vacant(new) => new.insert(sign_in(client).await?),
-        };
-        let id = client.authenticate(&browser.cookie, None).await?;
+        let id = self.sign_in(device, client).await?;
         client.call_for(&id, None, request).await
+    }
+
+    /// Returns the device's browser. It signs a new one in if there is none, or if a theft has ended its session.
+    pub(super) async fn sign_in(
+        &mut self,
+        device: Device,
+        client: &Client,
+    ) -> Result<BrowserId, Failure> {
+        client.serve_browsers().await?;
+        if let Some(browser) = self.browsers.get(&device)
+            && let Ok(id) = client.authenticate(&browser.cookie, None).await
+        {
+            return Ok(id);
+        }
+        let browser = redeem_code(client).await?;
+        let id = browser.id.clone();
+        self.browsers.insert(device, browser);
+        Ok(id)
     }
 }
 
-async fn sign_in(client: &Client) -> Result<Browser, Failure> {
+async fn redeem_code(client: &Client) -> Result<Browser, Failure> {
     let offer = client.add_browser(None, WebReach::Network, false).await?;
     let SignInStep::SignedIn(credentials) =
         client.redeem_code(&offer.code, "Firefox", false).await?

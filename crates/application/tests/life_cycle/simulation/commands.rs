@@ -2,6 +2,7 @@
 
 use kukuri_application::{
     Client,
+    testing::pairing::LinkFault,
     views::{BrowserView, DeviceKind, MoveOfferView, Replacement, SyncView},
 };
 use kukuri_domain::{UnixMs, roster};
@@ -51,6 +52,7 @@ impl Simulation {
         let is_brief = self.world.client(device).is_none();
         let client = self.world.start(device).await;
         let outcome = match command {
+            Command::RemoveNamed(meant) => self.remove_named(device, &client, mode, meant).await?,
             Command::Pair(guest, kind) => self.pair(device, &client, mode, guest, kind).await?,
             Command::AutoBackup(id) => self.begin_auto_backups(device, &client, id).await?,
             Command::SwitchBackups(switch) => self.switch_backups(device, &client, switch).await?,
@@ -133,14 +135,39 @@ impl Simulation {
                 !self.backups.contains_key(&id) && !self.auto_backups.were_on(device)
             }
             Command::SwitchBackups(_) => self.auto_backups.were_on(device),
-            Command::RemoveDevice(other) => {
+            Command::RemoveDevice(other) | Command::RemoveNamed(other) => {
                 other != device && self.world.peers.contains_key(&other)
             }
+            Command::Rename(other, _) => self.world.peers.contains_key(&other),
             _ => true,
         };
         let has_topic = topic_of(command).is_none_or(|topic| self.ids.contains_key(topic));
         let has_person = person_of(command).is_none_or(|it| self.world.authors.contains_key(it));
         is_possible && has_topic && has_person && (state.is_honest() || state.is_stolen)
+    }
+
+    /// Removes the device that has the name of the one which the user means, or else that one.
+    async fn remove_named(
+        &mut self,
+        device: Device,
+        client: &Client,
+        mode: Mode,
+        meant: Device,
+    ) -> Checked<Outcome> {
+        let mut listed = client
+            .own_devices()
+            .await
+            .expect("it answers")
+            .devices
+            .into_iter();
+        let named = listed.find(|it| !it.is_this && it.name.as_deref() == Some(meant.name));
+        let named = named.and_then(|it| self.world.device_at(it.peer_id));
+        let removal = Command::RemoveDevice(named.unwrap_or(meant));
+        let outcome = self.request(device, client, mode, removal).await?;
+        if matches!(outcome, Outcome::Done) {
+            self.promise.told.insert((device, meant));
+        }
+        Ok(outcome)
     }
 
     async fn request(
@@ -563,7 +590,14 @@ impl Simulation {
                     .remove_device(self.world.peers[&other], self.loss(&[other]))
                     .await?;
             }
+            Command::Rename(other, name) => {
+                client
+                    .rename_device(Some(self.world.peers[&other]), name)
+                    .await?
+            }
+            Command::SignIn => self.sign_in(device, client).await.map(drop)?,
             Command::Pair(..)
+            | Command::RemoveNamed(_)
             | Command::Unseal
             | Command::Backup(_)
             | Command::AutoBackup(_)
@@ -739,14 +773,21 @@ impl Simulation {
         if let Mode::Crash(writes) = mode {
             store.crash_after(writes);
         }
-        let [paired, hosted] = self.world.pair(client, &offer, guest, kind).await;
+        let faults = [LinkFault::Confirm, LinkFault::Reply, LinkFault::EmptyReply];
+        let fault = kind
+            .is_none()
+            .then(|| faults[self.trace.len() % faults.len()]);
+        let before = self.read_disk(host).await;
+        let [paired, hosted] = self.world.pair(client, &offer, guest, fault).await;
         sleep(PATIENCE).await;
         if let Err(failure) = paired {
+            self.check_guest_stays(host, guest, &before).await?;
             self.model.break_off_pairing(host, guest);
             return Ok(Outcome::Refused(failure));
         }
         self.model.pair(host, guest, offered);
         self.record_pairing(guest);
+        self.tell_of_reports(host, guest);
         if store.has_crashed() {
             self.model.doubt_pairing(guest);
             return Ok(Outcome::Crashed);
@@ -757,6 +798,35 @@ impl Simulation {
             "{guest} is paired, and {host} says {hosted:?}"
         );
         Ok(Outcome::Done)
+    }
+
+    /// Invariant 47: a failed pairing removes no device that the account had before.
+    async fn check_guest_stays(&mut self, host: Device, guest: Device, before: &Disk) -> Checked {
+        // A device that somebody may have removed can be taken out at any moment.
+        if !self
+            .model
+            .devices
+            .get(&guest)
+            .is_some_and(|it| it.is_reliable())
+        {
+            return Ok(());
+        }
+        let after = self.read_disk(host).await;
+        let count_removals = |disk: &Disk| {
+            let rosters = disk
+                .logs
+                .keys()
+                .filter_map(|id| disk.roster(*id, &self.statements));
+            rosters
+                .map(|it| it.removals_of(self.world.peers[&guest]).len())
+                .sum::<usize>()
+        };
+        ensure!(
+            47,
+            count_removals(&after) <= count_removals(before),
+            "{host} has removed {guest}, because their pairing failed"
+        );
+        Ok(())
     }
 
     async fn back_up(&mut self, device: Device, id: u32) -> Checked<Outcome> {

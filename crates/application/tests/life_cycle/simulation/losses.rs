@@ -35,6 +35,7 @@ impl Simulation {
         for line in &lines {
             self.record_tick(device, line);
             self.check_promise()?;
+            self.check_sessions_have_ended().await?;
             for lost in &self.model.devices[&device].has_removed {
                 self.check_is_out(device, line, *lost)?;
                 // Only the device that has reported a loss vouches for more. A tick is stored, so it says who had

@@ -1,6 +1,9 @@
 //! Invariants 43 to 46: what kukuri promises after a theft, whatever ordinary commands the thief runs.
 
-use kukuri_application::views::{ChecklistLine, LineState};
+use kukuri_application::{
+    browsers::BrowserStore as _,
+    views::{BrowserId, ChecklistLine, LineState},
+};
 use kukuri_domain::{AuthorId, FileId};
 
 use super::*;
@@ -20,13 +23,19 @@ pub(super) struct Promise {
     is_void: bool,
     /// The devices on which a user has reported a loss, each with the lost one.
     pub(super) reports: BTreeSet<(Device, Device)>,
+    /// Further devices whose user has told them of a loss, each with the lost one. She has removed a device by that
+    /// one's name there, or has paired them with a device on which she reported it.
+    pub(super) told: BTreeSet<(Device, Device)>,
+    /// The browsers that were signed in to the victim's devices at the theft.
+    sessions: BTreeMap<Device, BrowserId>,
     /// The lines that a device has shown as `[x]`, each with a lost device.
     pub(super) checked_ticks: BTreeSet<(Device, TopicId, Device)>,
     /// The reports whose checklist has yet to be compared with `abandoned`.
     fresh_reports: BTreeSet<Device>,
     /// The tickets that thieves have made.
     thiefs_tickets: BTreeSet<u32>,
-    /// The topics whose line was ticked, each with the honest devices that were on its member list then.
+    /// The topics whose line was ticked, each with the honest devices that were on its member list then, and those of
+    /// the victim that it had dropped while they were away.
     ticks: BTreeMap<TopicId, Vec<Device>>,
     /// When a thief has left or recreated a topic in a person's name.
     abandoned: BTreeMap<(Person, TopicId), u64>,
@@ -48,6 +57,11 @@ impl Simulation {
     /// A second thief may be a member himself, which is a limit.
     pub(super) fn record_theft(&mut self, device: Device) {
         self.promise.is_void |= self.promise.theft.is_some();
+        let browsers = self
+            .browsers
+            .iter()
+            .filter(|(at, _)| at.person == device.person);
+        self.promise.sessions = browsers.map(|(at, it)| (*at, it.id.clone())).collect();
         self.promise
             .theft
             .get_or_insert((device, self.world.minutes()));
@@ -65,6 +79,13 @@ impl Simulation {
             promise.is_void |= self.world.has_wrong_clock(by);
             promise.fresh_reports.insert(by);
         }
+    }
+
+    /// The guest of a pairing learns of the losses that its host has reported.
+    pub(super) fn tell_of_reports(&mut self, host: Device, guest: Device) {
+        let promise = &mut self.promise;
+        let reports = promise.reports.iter().filter(|(by, _)| *by == host);
+        promise.told.extend(reports.map(|(_, lost)| (guest, *lost)));
     }
 
     /// Records what a command that has succeeded or crashed means for the promise.
@@ -150,21 +171,53 @@ impl Simulation {
         }
     }
 
-    /// Records a line that the device which has reported the theft shows as `[x]`.
+    /// Records a line that a device shows as `[x]` although it knows of the theft, or its user has meant to report it.
     pub(super) fn record_tick(&mut self, device: Device, line: &ChecklistLine) {
         let theft = self.promise.theft;
-        let has_reported =
-            theft.is_some_and(|(it, _)| self.promise.reports.contains(&(device, it)));
-        if !has_reported || line.state() != LineState::Done {
+        let knows = theft.is_some_and(|(it, _)| {
+            self.promise.reports.contains(&(device, it))
+                || self.promise.told.contains(&(device, it))
+                || self.model.devices[&device].has_removed.contains(&it)
+        });
+        if !knows || line.state() != LineState::Done {
             return;
         }
         let roster = self.disks[&device].roster(line.topic_id, &self.statements);
         let roster = roster.expect("it has a line");
         let mut members = self.world.devices();
         members.retain(|one| {
-            !self.model.devices[one].is_stolen && roster.serves(self.world.peers[one])
+            let state = &self.model.devices[one];
+            let peer = self.world.peers[one];
+            let is_own_and_away =
+                one.person == device.person && state.is_reliable() && self.model.is_away(*one);
+            !state.is_stolen && (roster.serves(peer) || (is_own_and_away && roster.names(peer)))
         });
         self.promise.ticks.entry(line.topic_id).or_insert(members);
+    }
+
+    /// Invariant 43 for browsers: no device that a tick covers has a session from before the theft.
+    pub(super) async fn check_sessions_have_ended(&self) -> Checked {
+        let promise = &self.promise;
+        for device in promise
+            .ticks
+            .values()
+            .flatten()
+            .filter(|_| !promise.is_void)
+        {
+            if let Some((id, machine)) = promise
+                .sessions
+                .get(device)
+                .zip(self.world.machines.get(device))
+            {
+                let records = machine.browsers.load().await.expect("it is in memory");
+                ensure!(
+                    43,
+                    !records.iter().any(|it| it.id == *id && it.is_signed_in()),
+                    "a line was ticked, and the thief's browser is signed in to {device}"
+                );
+            }
+        }
+        Ok(())
     }
 
     /// Invariants 43, 45 and 46 on the disks, which have just been read.

@@ -236,8 +236,9 @@ impl Simulation {
             .model
             .devices_of(person)
             .filter(|(_, one)| one.is_honest());
-        let rank = |(_, state): &(Device, &crate::model::DeviceState)| {
+        let rank = |(device, state): &(Device, &crate::model::DeviceState)| {
             (
+                !self.model.absent.contains(device),
                 state.is_reliable(),
                 state.may_pair(),
                 state.has_removed.len(),
@@ -293,34 +294,17 @@ impl Simulation {
     }
 
     /// The first step of a checklist: each device that is not paired is paired again or removed.
-    ///
-    /// The checklist omits the full ones that have only stolen keys. The user pairs her own among them, because the sync has
-    /// stopped.
     async fn pair_again(&mut self, device: Device) -> Checked {
-        let Some(client) = self.world.client(device) else {
-            return Ok(());
-        };
-        let own = client.own_devices().await.expect("the node answers");
-        let has_theft = own.checklist.removed.iter().any(|one| !one.is_wiped);
-        let mut peers = BTreeSet::from_iter(own.checklist.unpaired);
-        for view in own
-            .devices
-            .iter()
-            .filter(|one| has_theft && !one.is_this && one.lacks.is_none())
-        {
-            let other = self.world.device_at(view.peer_id);
-            if other.is_some_and(|one| {
-                self.model.devices[&one].is_honest() && !self.model.sync_together(device, one)
-            }) {
-                peers.insert(view.peer_id);
-            }
-        }
-        for peer in peers {
+        for peer in self.checklist(device).await.unpaired {
             // Otherwise it is the guest of a pairing that broke off.
             let Some(other) = self.world.device_at(peer) else {
                 continue;
             };
-            let line = if self.model.devices[&other].is_honest() {
+            let is_honest = self.model.devices[&other].is_honest();
+            if is_honest && self.model.is_away(other) {
+                continue;
+            }
+            let line = if is_honest {
                 format!("{device} pair {} full", other.name)
             } else {
                 format!("{device} remove-device {}", other.name)

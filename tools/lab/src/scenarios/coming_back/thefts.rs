@@ -46,17 +46,15 @@ pub(super) async fn newer_talk(stage: &mut Stage) -> anyhow::Result<()> {
     stage.check("Ken is warned that the laptop reads the talk", is_warned);
 
     confirm(&ken, &mika, family).await?;
-    ticked(&mika, family).await?;
     let list = checklist(&mika).await?;
     stage.check(
-        "the checklist stays open when #family is done",
-        list.is_open(),
+        "the checklist asks for the server",
+        !list.unpaired.is_empty(),
     );
-    if !list.unpaired.is_empty() {
-        server.stop().await?;
-        pair(&mika, &server).await?;
-        server.up().await?;
-    }
+    server.stop().await?;
+    pair(&mika, &server).await?;
+    server.up().await?;
+    ticked(&mika, family).await?;
     let open = is_open(&mika, their_talk).await?;
     stage.check("the talk has an open line", open);
     Ok(())

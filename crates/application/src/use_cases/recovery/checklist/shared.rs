@@ -85,6 +85,23 @@ impl Recovery {
         Ok(paired.into_iter().flat_map(|it| it.lines).collect())
     }
 
+    /// Lists the topics whose line is unfinished on a paired device that has reported a theft which this one has not.
+    pub(super) fn list_topics_of_other_thefts(
+        &self,
+        record: &Record,
+        shared: &PrivateTopic,
+        entries: &Entries,
+    ) -> Vec<TopicId> {
+        let paired = self.devices.paired_with(record, shared).into_iter();
+        let descriptions = paired.map(|device| entries.description(device));
+        let reporters = descriptions.filter(|it| !it.thefts.is_subset(&record.reported));
+        // Skip a line that does not parse: a later version may know other steps.
+        let lines = reporters
+            .flat_map(|it| it.open)
+            .filter_map(|line| serde_json::from_value::<ChecklistLine>(line).ok());
+        lines.map(|line| line.topic_id).collect()
+    }
+
     /// Lists the unfinished lines of the paired devices, except for those of `topics` in which this device knows a
     /// membership of the user.
     pub(super) fn lines_elsewhere(

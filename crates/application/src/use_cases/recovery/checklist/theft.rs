@@ -9,8 +9,10 @@
 //!    The thief may have read the others. That one has ended is not enough, because a restored device overlooks that.
 //! 4. Every other device that is in has answered with a log that holds those statements. One of them must be another
 //!    person's, because an old backup may know nobody.
+//! 5. The user has paired each of her other devices again or removed it, and no other theft is open in the topic
+//!    (`waits`).
 //!
-//! Waiting never ticks a line. If only the last condition is missing, the user can end it instead.
+//! Waiting never ticks a line. If only the last two conditions are missing, the user can end it instead.
 //!
 //! A thief can also make the user's devices leave a topic. So one that was left shortly before the report has a line
 //! too, which only the user can end.
@@ -25,6 +27,7 @@ use super::{
     evidence::{add_evidence, has_waited_long, is_asking_about_all},
     newcomers::Newcomers,
     ticks::{LineRecord, Tick},
+    waits::Waits,
 };
 use crate::{
     Failure,
@@ -52,7 +55,7 @@ use crate::{
 pub(super) struct Review {
     stored: LineRecord,
     /// The stolen devices that the line's tick does not settle.
-    open: Vec<DeviceId>,
+    pub(super) open: Vec<DeviceId>,
     newcomers: Newcomers,
 }
 
@@ -189,6 +192,7 @@ impl Recovery {
         record: &Record,
         topic: &PrivateTopic,
         review: &Review,
+        waits: &Waits,
     ) -> Result<(), Failure> {
         // It does not matter who is in a topic that has to be recreated, and a device that is out does not learn it.
         if line.cure != Cure::FoundAnew && topic.roster.is_in {
@@ -218,6 +222,8 @@ impl Recovery {
         if has_step || !has_answer || !roster.is_in {
             line.cure = Cure::KeepRunning;
             line.is_quiet = !has_step && has_waited_long(record, roster);
+        } else {
+            waits.apply_to(line, me);
         }
         line.can_end = line.state() == LineState::Partly;
         if line.state() == LineState::Done {
@@ -383,6 +389,9 @@ fn count_exposed_invites(record: &Record, topic: &PrivateTopic, stolen: &[Device
             read_until = read_until.max(Some(record.removed[device].at.secs()));
         }
         takings.extend(removals);
+        // He may also have read or made an invite in a browser, until the device that served it heard of the theft.
+        let check = record.thefts.get(device).and_then(|it| it.check.as_ref());
+        read_until = read_until.max(check.and_then(|it| Some(it.browsers_until?.secs() + 1)));
     }
     let is_exposed = |invite: &&EventId| {
         let is_earlier = |at: &UnixMs| read_until.is_some_and(|until| at.secs() < until);

@@ -71,6 +71,7 @@ impl Running {
             let named = named.flat_map(|it| it.invited_by.iter_mut().chain([&mut it.person]));
             members
                 .chain(&mut line.newcomers)
+                .chain(&mut line.robbed)
                 .chain(named)
                 .chain(admins)
         });

@@ -1,7 +1,7 @@
 //! Tests of removing a lost device, and of the checklist that follows.
 //!
 //! Removing a *full* device, which has all member keys, ends the sync between the others until they are paired again.
-//! Removing a *limited* one does not.
+//! Removing a *limited* one does so only if it was stolen.
 
 use std::sync::Arc;
 
@@ -102,7 +102,7 @@ impl Device {
 }
 
 #[tokio::test(start_paused = true)]
-async fn removing_a_limited_device_keeps_the_sync_and_is_shut_out_once_heard() {
+async fn removing_a_wiped_limited_device_keeps_the_sync_and_is_shut_out_once_heard() {
     let laptop = Device::first().await;
     let bob = laptop.neighbour().await;
     laptop.invite(&bob, "family").await;
@@ -115,7 +115,7 @@ async fn removing_a_limited_device_keeps_the_sync_and_is_shut_out_once_heard() {
 
     let removed = laptop
         .client
-        .remove_device(server.peer(), STOLEN)
+        .remove_device(server.peer(), WIPED)
         .await
         .expect("removed");
     assert_eq!(removed.topics, ["club", "family"].map(name));
@@ -125,7 +125,6 @@ async fn removing_a_limited_device_keeps_the_sync_and_is_shut_out_once_heard() {
         .await;
     laptop.set_connected(&bob, true);
     sleep(CATCH_UP_WITHIN).await;
-    laptop.give_all_clear(&name("family")).await;
     laptop.wait_for_cures(&[("family", Cure::ShutOut)]).await;
     assert!(!laptop.list().await.checklist.is_open());
 

@@ -368,7 +368,7 @@ async fn removing_a_thiefs_copy_leaves_the_new_topic_alone() {
     mika.remake().await;
     ken.move_after(mika).await;
     assert!(mika.view_of(&copy).await.is_some());
-    assert_eq!(mika.list().await.checklist.unpaired, []);
+    assert_eq!(mika.list().await.checklist.unpaired, [copy.peer()]);
     mika.remove(&copy, Loss::default()).await;
     assert_eq!(mika.line(&name("family")).await, None);
 }

@@ -18,14 +18,14 @@ const MONTH: Duration = Duration::from_secs(31 * 24 * 60 * 60);
 
 impl Device {
     /// Pairs a limited phone, and removes it.
-    async fn lose_phone(&self, loss: Loss) -> Self {
+    pub(super) async fn lose_phone(&self, loss: Loss) -> Self {
         let phone = self.paired(DeviceKind::Limited).await;
         sleep(OUTAGE).await;
         self.remove(&phone, loss).await;
         phone
     }
 
-    async fn settled_line(&self) -> ChecklistLine {
+    pub(super) async fn settled_line(&self) -> ChecklistLine {
         sleep(OUTAGE).await;
         self.line(&name("family")).await.expect("a line")
     }
@@ -40,13 +40,13 @@ impl Device {
         cleared.expect("it is the code of the line");
     }
 
-    async fn revoke_all(&self) {
+    pub(super) async fn revoke_all(&self) {
         let revoked = self.client.revoke(name("family"), None, None).await;
         revoked.expect("revoked");
     }
 
     /// Confirms the request that the line of `victim` shows.
-    async fn confirm(&self, victim: &Self) {
+    pub(super) async fn confirm(&self, victim: &Self) {
         let Some(Replacement::Phone { words, .. }) = victim.settled_line().await.replacement else {
             panic!("she has not asked for a new key");
         };
@@ -59,7 +59,7 @@ impl Device {
 }
 
 /// Stops the devices for a month.
-async fn after_a_month<const N: usize>(devices: [Device; N]) -> [Device; N] {
+pub(super) async fn after_a_month<const N: usize>(devices: [Device; N]) -> [Device; N] {
     let hub = devices[0].hub.clone();
     let link = devices[0].link.clone();
     let profiles = devices.map(Device::stop);
@@ -75,7 +75,7 @@ async fn after_a_month<const N: usize>(devices: [Device; N]) -> [Device; N] {
 }
 
 /// Mika owns `family`, and Ken has been a member for a month.
-async fn family() -> [Device; 2] {
+pub(super) async fn family() -> [Device; 2] {
     let mika = Device::first().await;
     let ken = mika.neighbour().await;
     mika.invite(&ken, "family").await;
@@ -83,7 +83,7 @@ async fn family() -> [Device; 2] {
     after_a_month([mika, ken]).await
 }
 
-fn keys(people: &[AuthorView]) -> Vec<AuthorId> {
+pub(super) fn keys(people: &[AuthorView]) -> Vec<AuthorId> {
     people.iter().map(|person| person.pubkey).collect()
 }
 
@@ -115,7 +115,7 @@ async fn a_profile_that_an_admins_thief_invites_is_named(
     if !is_before_report {
         copy.invite(&oma, "family").await;
     }
-    assert_eq!(desktop.list().await.checklist.unpaired, []);
+    assert_eq!(desktop.list().await.checklist.unpaired, [copy.peer()]);
 
     ken.confirm(&desktop).await;
     let line = desktop.settled_line().await;
@@ -128,6 +128,7 @@ async fn a_profile_that_an_admins_thief_invites_is_named(
         .client
         .remove_member(name("family"), oma.client.author(), None);
     removed.await.expect("removed");
+    desktop.remove(&copy, STOLEN).await;
     assert_eq!(desktop.settled_line().await.state(), LineState::Done);
     ken.post("family", "only for us").await;
     sleep(OUTAGE).await;
@@ -187,6 +188,8 @@ async fn a_key_under_the_victims_identity_is_stolen_and_gets_no_all_clear() {
     let line = ken.settled_line().await;
     assert_eq!((line.cure, line.all_clear), (Cure::AskAdmin, None));
     mika.confirm(&ken).await;
+    assert!(ken.settled_line().await.awaits_own_devices);
+    ken.remove(&copy, STOLEN).await;
     assert_eq!(ken.settled_line().await.state(), LineState::Done);
     assert_eq!(copy.standing("family").await, Some(Standing::Out));
 }
@@ -243,6 +246,7 @@ async fn a_tick_is_stored_on_the_reporting_device_until_the_answers_change_or_an
     let [mika, _ken] = family().await;
     let server = mika.paired(DeviceKind::Limited).await;
     let phone = mika.lose_phone(STOLEN).await;
+    let server = mika.pair_again(server).await;
     assert_eq!(mika.settled_line().await.state(), LineState::Done);
     assert_eq!(server.line(&name("family")).await, None);
 

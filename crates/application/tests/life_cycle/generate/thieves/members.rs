@@ -1,7 +1,8 @@
 //! Plans the runs in which the thief lacks the owner key of the family's topic. Mika owns it, and Ken is robbed.
 //!
 //! Ken obeys every line of his checklist. Oma's phone may stay away for 31 days, and at the end the thief tries every
-//! ticket that he has.
+//! ticket that he has. Ken may have a further computer that is off, a dead one, and a browser whose session the thief
+//! gets. The thief may give a decoy the name of the stolen device.
 
 use super::*;
 
@@ -44,8 +45,10 @@ impl Plan {
         self.prepare_victim(victim);
         self.thieves = vec![self.stolen.to_owned()];
         self.maybe(50, "oma.phone away");
+        let has_office = self.add_own_devices();
         self.add(format!("{} stolen", self.stolen));
         self.harass(0);
+        let has_decoy = self.reporter == "ken.phone" && self.chance(50) && self.pair_decoy();
         if self.chance(40) {
             let ticket = self.next_number();
             self.add(format!(
@@ -54,6 +57,7 @@ impl Plan {
         }
         self.add(match self.reporter {
             "ken.spare" => "ken.spare restore 1 lost laptop".to_owned(),
+            reporter if has_decoy => format!("{reporter} remove-named laptop"),
             reporter => format!("{reporter} remove-device {}", name_of(self.stolen)),
         });
         self.is_reported = true;
@@ -68,7 +72,15 @@ impl Plan {
         self.harass(1);
         self.maybe(70, format!("mika.laptop confirm family {}", self.reporter));
         self.harass(0);
-        self.add("recover; sleep 744; settle; oma.phone back; recover");
+        if has_office {
+            self.maybe(50, format!("{} pair server broken", self.reporter));
+            self.maybe(
+                50,
+                format!("ken.server pair {} full", name_of(self.reporter)),
+            );
+        }
+        self.add(format!("settle; {} post family", self.reporter));
+        self.add("recover; sleep 744; settle; oma.phone back; ken.server back; recover");
         self.invite_profile();
         self.join_as_victim();
         self.add("settle");
@@ -99,6 +111,29 @@ impl Plan {
         // In a young topic, a line names everybody.
         let hours = self.pick(&[1, 48, 960, 960]);
         self.add(format!("settle; sleep {hours}; ken.laptop backup 1"));
+    }
+
+    /// Gives Ken devices that are newer than his backup. Returns whether one of them is his office computer.
+    fn add_own_devices(&mut self) -> bool {
+        let has_office = self.chance(60);
+        if has_office {
+            self.add("ken.laptop pair server full; settle; ken.server sign-in");
+            self.maybe(40, "ken.laptop pair new limited; wait 1; ken.new breaks; ken.server remove-device new; wait 2");
+            self.maybe(50, "ken.server away");
+        }
+        self.maybe(50, format!("{} sign-in", self.reporter));
+        has_office
+    }
+
+    /// The thief pairs a limited device, and gives it the name of the stolen one. Returns whether he had one left.
+    fn pair_decoy(&mut self) -> bool {
+        let decoy = self.take_unused(crate::acts::COPIES.map(|name| format!("ken.{name}")));
+        if let Some(name) = decoy.as_deref().map(name_of) {
+            self.add(format!(
+                "ken.laptop pair {name} limited; ken.laptop rename {name} laptop; wait 1"
+            ));
+        }
+        decoy.is_some()
     }
 
     fn harass(&mut self, least: usize) {
