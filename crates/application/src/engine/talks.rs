@@ -40,6 +40,10 @@ pub(crate) struct Talk {
     /// are copied from there.
     #[serde(default)]
     pub(crate) moved_from: Option<TopicId>,
+    /// The earlier talk with the same person that this one has replaced. It is set until its values and its timer are
+    /// copied from there.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) values_from: Option<TopicId>,
     /// The devices that the other person has removed from another topic, but that are still in this one.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub(crate) lost: BTreeSet<PeerId>,
@@ -56,6 +60,7 @@ impl Talk {
             person,
             asked_at: None,
             moved_from: None,
+            values_from: None,
             lost: BTreeSet::new(),
             inviters: BTreeSet::new(),
         }

@@ -276,12 +276,16 @@ impl Talks {
             let limit = ASKED_PER_DAY_MAX;
             return Err(TalkProblem::TooManyRequests { limit }.into());
         }
+        let values_from = over.first().map(|old| old.talk.topic);
         let over = over.iter().map(|old| old.talk.topic).collect();
         self.leave_all(over).await?;
         let founded = TopicName::of_talk(person);
         let name = self.name_for(person).await?;
         let topic = self.engine.found_as(&founded, Naming::Like(name)).await?;
-        let talk = Talk::new(topic.keys().id, person);
+        let talk = Talk {
+            values_from,
+            ..Talk::new(topic.keys().id, person)
+        };
         let sending = async {
             self.local().store_talk(&talk).await?;
             self.send_request(person, &topic, through).await
@@ -295,6 +299,9 @@ impl Talks {
             return Err(failure);
         }
         self.record_request(&talk).await?;
+        // Copy the timer now, so that it applies to the user's next message.
+        self.fill_new_talks(&self.recovery.find_thefts().await?)
+            .await?;
         Ok(topic)
     }
 
@@ -316,6 +323,7 @@ impl Talks {
             let unread = others.iter().find(|other| other.phase == Phase::Unanswered);
             Talk {
                 moved_from: unread.map(|other| other.talk.topic),
+                values_from: others.first().map(|other| other.talk.topic),
                 ..Talk::new(id, person)
             }
         });

@@ -24,6 +24,21 @@ use crate::{
 const KEYS_PER_BATCH: usize = 256;
 
 impl Recovery {
+    /// Copies the values and the timer of a direct message, or of the user's notes, into the topic that replaces it.
+    pub(crate) async fn carry_values(
+        &self,
+        old: TopicId,
+        new: &TopicHandle,
+    ) -> Result<(), Failure> {
+        // Nothing is left of a topic that the user has erased.
+        let Some(roster) = self.engine.roster(old).await? else {
+            return Ok(());
+        };
+        let report = self.reports().find_for_open_thefts(old, &roster).await?;
+        self.copy_reported(old, new, &report.unwrap_or_default())
+            .await
+    }
+
     /// Copies what this device wrote, and what it had when the theft was reported.
     pub(super) async fn copy_reported(
         &self,

@@ -379,6 +379,8 @@ impl Talks {
                 let at = post.event.order().at();
                 match post.deleted_at {
                     Some(_) => gone.push(at),
+                    // A talk that replaces another has its timer from the start. A copy would not disappear.
+                    None if post.event.expires_at().is_some() => {}
                     None => messages.push(Message::new(at, post.text(), post.event.files().len())),
                 }
             }

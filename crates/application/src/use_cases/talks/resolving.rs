@@ -94,7 +94,7 @@ impl Talks {
             return Ok(false);
         }
         let thefts = self.recovery.find_thefts().await?;
-        self.move_posts(&thefts).await?;
+        self.fill_new_talks(&thefts).await?;
         self.merge_notes(&thefts).await?;
         self.post_unsent().await?;
         let is_waiting = self.restart_stolen_talks(&thefts).await?;
@@ -128,20 +128,26 @@ impl Talks {
         Ok(())
     }
 
-    /// Copies the user's posts from a talk that the other person never joined into the one that has replaced it. It
-    /// waits until this device is a member there, and no thief can read it.
-    async fn move_posts(&self, thefts: &Thefts) -> Result<(), Failure> {
+    /// Copies the values and the timer of a talk into the one that has replaced it, and also the user's posts if the
+    /// other person never joined. It waits until this device is a member there, and no thief can read it.
+    pub(super) async fn fill_new_talks(&self, thefts: &Thefts) -> Result<(), Failure> {
         for talk in all_talks(self.ports.store.as_ref()).await? {
-            let Some(old) = talk.moved_from else { continue };
-            let Some(topic) = self.engine.topic(&talk.topic) else {
+            let is_due = talk.moved_from.is_some() || talk.values_from.is_some();
+            let Some(topic) = self.engine.topic(&talk.topic).filter(|_| is_due) else {
                 continue;
             };
             if standing_in(&topic) != Some(Standing::In) || thefts.readable.contains(&talk.topic) {
                 continue;
             }
-            self.copy_own_posts(old, &topic).await?;
+            if let Some(old) = talk.values_from {
+                self.recovery.carry_values(old, &topic).await?;
+            }
+            if let Some(old) = talk.moved_from {
+                self.copy_own_posts(old, &topic).await?;
+            }
             let done = Talk {
                 moved_from: None,
+                values_from: None,
                 ..talk
             };
             self.local().store_talk(&done).await?;

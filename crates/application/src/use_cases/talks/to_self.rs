@@ -57,8 +57,8 @@ impl Talks {
     /// Brings all notes into one topic.
     ///
     /// The device that founded a younger topic leaves it, and device sync makes the other devices leave too. Each
-    /// device then copies the notes that it has of that topic. All copies of one note have the same id, so it appears
-    /// once.
+    /// device then copies the notes that it has of that topic, and its values and timer. All copies of one note have
+    /// the same id, so it appears once.
     pub(super) async fn merge_notes(&self, thefts: &Thefts) -> Result<(), Failure> {
         let me = self.me();
         let mut joined = self.joined_with(me).await?;
@@ -82,6 +82,9 @@ impl Talks {
         for talk in all_talks(self.ports.store.as_ref()).await? {
             // `stopped` finds the topics of notes that this device is no longer in, and has not erased.
             if talk.person == me && self.engine.stopped(talk.topic).await?.is_some() {
+                self.recovery
+                    .carry_values(talk.topic, &current.topic)
+                    .await?;
                 self.copy_own_posts(talk.topic, &current.topic).await?;
                 self.drop_number(&current.topic).await?;
                 self.local().forget_talk(talk.topic).await?;

@@ -1,9 +1,14 @@
 //! Tests of direct messages (*talks*) and the user's notes after the loss of a device, and of their reserved names.
 
-use kukuri_domain::TopicRef;
+use kukuri_domain::{EntryValue, TopicRef};
 
 use super::{losses::WIPED, *};
-use crate::views::{TalkView, TopicView};
+use crate::{
+    client::EntryWrite,
+    views::{TalkView, TopicView},
+};
+
+const WEEK_MS: u64 = 7 * 24 * 60 * 60_000;
 
 impl Device {
     async fn talk_with(&self, other: &Self) -> TopicView {
@@ -15,6 +20,22 @@ impl Device {
     async fn talk_view(&self, talk: &str) -> TalkView {
         let topic = self.client.topic(name(talk)).await.expect("joined");
         topic.talk.expect("a talk")
+    }
+
+    async fn set_value(&self, topic: &TopicName, key: &str, value: &'static str) {
+        let write = EntryWrite::new(
+            key.parse().expect("a key"),
+            Some(EntryValue::Text(value.into())),
+        );
+        self.client
+            .write_entries(topic, vec![write])
+            .await
+            .expect("written");
+    }
+
+    async fn value(&self, topic: &TopicName, key: &str) -> Option<String> {
+        let entry = self.client.entry(topic, key.parse().expect("a key")).await;
+        entry.expect("read")?.value.as_deref().map(str::to_owned)
     }
 
     async fn note(&self, text: &str) {
@@ -233,6 +254,65 @@ async fn a_stolen_talk_is_begun_anew_once_the_thief_is_shut_out_of_the_shared_to
     let renewed = mika.list().await.checklist.renewed_talks.remove(0);
     assert_eq!(renewed.with.pubkey, ken.client.author());
     assert_eq!(Some(renewed.words), requests[0].anew_words);
+}
+
+#[tokio::test(start_paused = true)]
+async fn new_notes_have_the_timer_and_the_values_of_the_stolen_ones() {
+    let laptop = Device::first().await;
+    let desktop = laptop.paired(DeviceKind::Full).await;
+    let notes = laptop.talk_with(&laptop).await;
+    laptop.set_value(&notes.name, "wifi", "hunter2").await;
+    laptop
+        .client
+        .set_timer(&notes.name, WEEK_MS)
+        .await
+        .expect("set");
+    sleep(OUTAGE).await;
+
+    desktop.remove(&laptop, Loss::default()).await;
+    let post = desktop.post("@me", "new").await;
+    assert!(post.event.expires_at().is_some());
+    let new = desktop.client.topic(&notes.name).await.expect("joined");
+    assert_ne!(new.id, notes.id);
+    assert_eq!(
+        desktop.value(&notes.name, "wifi").await.as_deref(),
+        Some("hunter2")
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_talk_that_is_begun_anew_has_the_timer_and_the_values_but_none_of_the_thiefs() {
+    let [laptop, ken] = super::ticks::family().await;
+    let hers = laptop.talk_with(&ken).await;
+    let his = ken.talk_with(&laptop).await.name;
+    let talk = &hers.name;
+    laptop.set_value(talk, "door", "1234").await;
+    ken.client.set_timer(&his, WEEK_MS).await.expect("set");
+    sleep(OUTAGE).await;
+    let backup = laptop.back_up().await;
+    ken.set_value(&his, "bins", "monday").await;
+    laptop.set_value(talk, "door", "evil").await;
+    sleep(OUTAGE).await;
+
+    let mika = laptop.replace(&backup).await;
+    sleep(CATCH_UP_WITHIN).await;
+    assert_ne!(mika.client.topic(talk).await.expect("joined").id, hers.id);
+    assert_eq!(mika.value(talk, "door").await.as_deref(), Some("1234"));
+    let post = mika.post(talk.as_str(), "for a week").await;
+    assert!(post.event.expires_at().is_some());
+    sleep(OUTAGE).await;
+    // No copy of the message travels with the request, where it would not disappear.
+    let requests = ken.client.requests().await.expect("listed");
+    assert!(
+        !serde_json::to_string(&requests)
+            .expect("JSON")
+            .contains("for a week")
+    );
+
+    ken.talk_with(&mika).await;
+    sleep(OUTAGE).await;
+    assert_eq!(mika.value(talk, "bins").await.as_deref(), Some("monday"));
+    assert_eq!(mika.value(talk, "door").await.as_deref(), Some("1234"));
 }
 
 #[tokio::test(start_paused = true)]
