@@ -66,8 +66,8 @@ pub use checks::{check, conclusion};
 pub use clock::clock;
 pub use conversation::{deleted, deleted_post, deletion_limits, edited, reacted, reaction_undone};
 pub use devices::{
-    after_theft, checklist_warning, device_added, device_name, device_removed, dispute, locked_out,
-    own_devices, paired, still_in,
+    after_theft, browsers_after_theft, checklist_warning, device_added, device_name,
+    device_removed, dispute, locked_out, own_devices, paired, still_in,
 };
 pub use entries::{bytes_of, entries_counted, entry_written, imported};
 pub(crate) use figures::{duration, milliseconds};

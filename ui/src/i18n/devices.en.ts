@@ -45,7 +45,7 @@ export const devicesEn = {
   isLimited:
     "This device is limited: it cannot invite, remove people or add devices. To change that, pair it again as full.",
   isClosed:
-    "Your devices no longer share topics and settings, because one with your keys was removed. If you have others, pair each of them again.",
+    "Your devices no longer share topics and settings, because a full or stolen one was removed. If you have others, pair each of them again.",
   isRemoved:
     "This device was removed. New messages of private topics no longer reach it. To use it again, erase its profile and add it as a new device.",
   isLockedOut:
@@ -79,6 +79,8 @@ export const devicesEn = {
   keeps:
     "It keeps what it has read, and its keys. A checklist then says what else each topic needs.",
   closes: "Your remaining devices stop sharing topics and settings until you pair them again.",
+  signsOut:
+    "Every phone and browser that is signed in to this computer is signed out, because the thief may have one.",
   keep: "Keep it",
   removed: (name: string) => `You removed ${name}.`,
   loss: {
@@ -103,6 +105,8 @@ export const devicesEn = {
     removed: (names: readonly string[]) => `After the removal of ${all(names)}.`,
     unpaired:
       "A device that acts as you and is not paired. Pair it again or remove it, before you use any invite.",
+    untilPaired:
+      "Write nothing on a device that is not paired. A thief can choose any name, so remove each one that you do not have in your hands.",
     pairIt: "Pair it again",
     cures: {
       talk_anew:
@@ -126,6 +130,9 @@ export const devicesEn = {
     unheard: (names: readonly string[]) =>
       `Not every device of ${all(names)} has received the change yet. Ask them to start kukuri on each one.`,
     ownUnheard: "One of your own devices has not received the change yet.",
+    ownDevices: "This topic waits for your other devices.",
+    robbed: (names: readonly string[]) =>
+      `This topic waits until the lost device of ${all(names)} is shut out too.`,
     stopWaiting: {
       when: "Until a device has received it, that device may still pass messages to the thief. You can stop waiting if you accept that risk.",
       do: "Stop waiting",
@@ -145,6 +152,10 @@ export const devicesEn = {
     renewedTalk: (name: string) =>
       `kukuri has started this direct message again. Phone ${name} and say these words, which they need to accept it.`,
     reportedElsewhere: "If you reported a theft on another device, follow the checklist there.",
+    reportedOn: (device: string) =>
+      `A theft was reported on ${device}. Follow the checklist there: only that one says when the thief is out. If it was not you who reported it, remove that device.`,
+    browsers:
+      "A computer signs out all its browsers when you report the theft there or pair it again. To sign your phone in again, choose “Use kukuri on your phone”.",
     elsewhere: (device: string) => `Only ${device} knows this topic. Take the step on that device.`,
     stuckTalk:
       "The removed device had a key of this direct message. If this line stays, start the direct message again yourself.",

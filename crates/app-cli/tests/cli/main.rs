@@ -54,6 +54,7 @@ mod metrics;
 mod monitoring;
 mod names;
 mod outside;
+mod own_devices;
 mod pipes;
 mod private;
 mod program;

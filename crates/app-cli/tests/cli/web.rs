@@ -28,14 +28,14 @@ fn with_page(home: &Home, args: &[&str]) -> Command {
     command
 }
 
-fn serve(home: &Home) -> Running {
+pub fn serve(home: &Home) -> Running {
     let mut node = Running::start(&mut with_page(home, &["up", "--web", "localhost:0"]));
     node.wait_for("browsers at http://127.0.0.1:");
     node
 }
 
 #[derive(Default)]
-struct Browser {
+pub struct Browser {
     address: String,
     cookie: String,
     token: String,
@@ -60,13 +60,13 @@ impl Browser {
         (browser, step)
     }
 
-    fn signed_in(home: &Home, name: &str) -> Self {
+    pub fn signed_in(home: &Home, name: &str) -> Self {
         let offer = json_of(home, &["web", "add", name, "--yes"]);
         Self::open(offer["url"].as_str().expect("a link")).0
     }
 
     /// Follows the node to the port that it has now.
-    fn follow(&mut self, home: &Home) {
+    pub fn follow(&mut self, home: &Home) {
         let url = json_of(home, &["web", "list"])["address"].take();
         self.address = url.as_str().expect("it is open").replace("http://", "");
     }
@@ -106,7 +106,7 @@ impl Browser {
         answer
     }
 
-    fn is_let_in(&mut self) -> bool {
+    pub fn is_let_in(&mut self) -> bool {
         let answer = self.post("/api", &json!({ "method": "status" }));
         answer["error"]["problem"]["kind"] != "signed_out"
     }

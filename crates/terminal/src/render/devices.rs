@@ -238,8 +238,8 @@ fn this_is_removed(own: &OwnDevicesView) -> String {
 fn closed_sync(own: &OwnDevicesView) -> Option<String> {
     (own.is_closed && !own.is_removed).then(|| {
         say!(
-            "Your devices have stopped syncing, because a full one was removed. Pair each of the others again: kukuri device add",
-            "全機能のデバイスが外されたため、デバイス間の同期を止めました。残りのデバイスをそれぞれ追加し直してください: kukuri device add"
+            "Your devices have stopped syncing, because a full or stolen one was removed. Pair each of the others again: kukuri device add",
+            "全機能のデバイスか盗まれたデバイスが外されたため、デバイス間の同期を止めました。残りのデバイスをそれぞれ追加し直してください: kukuri device add"
         )
     })
 }
@@ -278,6 +278,12 @@ fn checklist(own: &OwnDevicesView) -> Option<String> {
         );
         lines.push(format!("[ ] {step}"));
     }
+    if !list.unpaired.is_empty() && !are_wiped {
+        lines.push(say!(
+            "    Until then, write nothing on such a device. A thief can choose any name, so remove each one that you do not have in your hands. To pair one, make the code here: kukuri device add",
+            "    それまで、そのデバイスでは何も書かないでください。盗んだ人はどんな名前でも付けられるので、手元にないデバイスは外してください。追加し直すには、ここでコードを作ります: kukuri device add"
+        ));
+    }
     lines.extend(list.lines.iter().map(show_line));
     lines.extend(list.renewed_talks.iter().map(|talk| {
         say!(
@@ -294,6 +300,13 @@ fn checklist(own: &OwnDevicesView) -> Option<String> {
             device = name_of(paired.peer_id)
         ));
         lines.extend(paired.lines.iter().map(show_line));
+    }
+    if let Some(peer) = list.reported_on {
+        lines.push(say!(
+            "A theft was reported on {device}. Follow the checklist there: only that one says when the thief is out. If it was not you who reported it, remove that device.",
+            "{device} で盗難が報告されました。そちらのチェックリストに従ってください。盗んだ人を締め出せたかどうかは、そこでだけわかります。報告したのがあなたでなければ、そのデバイスを外してください。",
+            device = name_of(peer)
+        ));
     }
     if lines.len() == 1 && list.is_backed_up != Some(false) {
         lines.push(say!(
@@ -318,6 +331,7 @@ fn checklist(own: &OwnDevicesView) -> Option<String> {
             "This list lacks topics that only a removed device knew.",
             "外したデバイスだけが知っていたトピックは、このリストに載りません。"
         ));
+        lines.push(browsers_after_theft());
         lines.push(after_theft());
     }
     Some(lines.join("\n"))
@@ -339,6 +353,14 @@ fn backup_line(is_backed_up: bool, are_wiped: bool) -> String {
     say!(
         "[ ] back up your keys: kukuri backup --auto FOLDER (with a new passphrase if a thief may know yours)",
         "[ ] 鍵をバックアップしてください: kukuri backup --auto FOLDER（パスフレーズを盗まれたおそれがあれば、新しいものにしてください）"
+    )
+}
+
+/// What a theft means for the browsers that were signed in to the user's other devices.
+pub fn browsers_after_theft() -> String {
+    say!(
+        "After a theft, a computer signs out all its browsers when you report the theft there or pair it again. To sign your phone in again: kukuri web add",
+        "盗難の後は、盗難を報告したパソコンと追加し直したパソコンで、すべてのブラウザーがサインアウトされます。スマートフォンをもう一度サインインさせるには: kukuri web add"
     )
 }
 
@@ -565,6 +587,15 @@ fn shut_out(line: &ChecklistLine) -> String {
             "あなたが終了しました。{unheard} には、応答のないデバイスがありました",
             unheard = unheard
         ),
+        _ if line.awaits_own_devices => say!(
+            "waiting for your other devices",
+            "あなたのほかのデバイスを待っています"
+        ),
+        _ if !line.robbed.is_empty() => say!(
+            "waiting until the lost device of {people} is shut out too",
+            "{people} がなくしたデバイスも締め出されるまで待っています",
+            people = people(&line.robbed)
+        ),
         // A node of an earlier release names nobody.
         (0, 0) => say!("shut out", "締め出し済み"),
         (0, _) => say!(
@@ -724,6 +755,33 @@ mod tests {
             checklist_line(&line, false),
             "[x] #family: ended by you, without an answer from every device of ken"
         );
+    }
+
+    #[test]
+    fn the_checklist_asks_once_for_the_other_devices_and_names_the_one_that_reported() {
+        let person = |name: &str| AuthorView {
+            pubkey: kukuri_domain::AuthorId([1; 32]),
+            name: Some(name.to_owned()),
+        };
+        let mut own = after_removal(Cure::ShutOut);
+        own.checklist.unpaired = vec![PeerId([4; 32]), PeerId([5; 32])];
+        own.checklist.reported_on = Some(PeerId([6; 32]));
+        let line = &mut own.checklist.lines[0];
+        line.unheard = vec![person("hana")];
+        let mut other = line.clone();
+        line.awaits_own_devices = true;
+        other.robbed = vec![person("oma")];
+        own.checklist.lines.push(other);
+        let shown = checklist(&own).expect("a device was removed");
+        for part in [
+            "write nothing",
+            "[~] #family: waiting for your other devices",
+            "[~] #family: waiting until the lost device of oma",
+            "A theft was reported on 06060606",
+            "kukuri web add",
+        ] {
+            assert_eq!(shown.matches(part).count(), 1, "{part}: {shown}");
+        }
     }
 
     #[test]

@@ -41,7 +41,8 @@ export function Checklist() {
   const title = useTitles();
   const own = useOwn()?.pubkey;
   if (view === null || view.is_removed || !hasChecklist(view.checklist)) return null;
-  const { removed, unpaired, lines, elsewhere, open_requests, is_backed_up } = view.checklist;
+  const { removed, unpaired, lines, elsewhere, open_requests, is_backed_up, reported_on } =
+    view.checklist;
   const open = openSteps(view.checklist);
   return (
     <section className="setting" aria-labelledby={CHECKLIST_ID}>
@@ -55,6 +56,12 @@ export function Checklist() {
         <p className="help">
           {p.removed(removed.map((one) => ownDeviceName(one.peer_id, view, t)))}
         </p>
+      )}
+      {reported_on === undefined ? null : (
+        <p className="checklist-cure">{p.reportedOn(ownDeviceName(reported_on, view, t))}</p>
+      )}
+      {unpaired.length === 0 || areWiped(view.checklist) ? null : (
+        <p className="checklist-cure">{p.untilPaired}</p>
       )}
       <ul className="checklist">
         {unpaired.map((peer) => (
@@ -112,7 +119,10 @@ export function Checklist() {
       <p className="help">{p.unseen}</p>
       {removed.every((one) => one.is_wiped) ? null : (
         <>
-          {lines.length === 0 ? <p className="help">{p.reportedElsewhere}</p> : null}
+          {lines.length === 0 && reported_on === undefined ? (
+            <p className="help">{p.reportedElsewhere}</p>
+          ) : null}
+          <p className="help">{p.browsers}</p>
           <p className="help">{p.identity}</p>
           <p className="help">{p.phone}</p>
         </>

@@ -1,6 +1,6 @@
 // Renames or removes one of this person's devices.
 import { useState } from "react";
-import { Archive, Lock, Unlink } from "lucide-react";
+import { Archive, Lock, LogOut, Unlink } from "lucide-react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { Fact } from "../../components/Fact";
@@ -116,7 +116,10 @@ export function RemoveDeviceDialog({ peer, onClose }: DeviceProps) {
       <ul className="facts-list">
         <Fact icon={Lock}>{p.removes}</Fact>
         {loss.is_wiped ? null : <Fact icon={Archive}>{p.keeps}</Fact>}
-        {isLimited || view?.is_closed === true ? null : <Fact icon={Unlink}>{p.closes}</Fact>}
+        {(isLimited && loss.is_wiped) || view?.is_closed === true ? null : (
+          <Fact icon={Unlink}>{p.closes}</Fact>
+        )}
+        {loss.is_wiped ? null : <Fact icon={LogOut}>{p.signsOut}</Fact>}
       </ul>
       {ownerKeys.length === 0 ? null : (
         <Notice kind="warn">{p.owner.onlyThere(ownerKeys.map(isolated))}</Notice>

@@ -163,6 +163,8 @@ export function sentenceOf(line: ChecklistLine, own: AuthorId | undefined, t: Te
   if (unheard.length === 0) return p.heard(named(heard));
   const others = named(unheard.filter(({ pubkey }) => pubkey !== own));
   if (line.is_ended === true) return p.ended(others);
+  if (line.awaits_own_devices === true) return p.ownDevices;
+  if (line.robbed !== undefined) return p.robbed(named(line.robbed));
   const sentences = [
     ...(heard.length === 0 ? [] : [p.partly(named(heard))]),
     ...(others.length === 0 ? [] : [p.unheard(others)]),

@@ -110,6 +110,21 @@ it("a member finds the form of their key that the checklist shows", async () => 
   screen.getByText(mock.world.own.pubkey.slice(0, 8));
 });
 
+it("asks once for the user's other devices, and names the computer that has the checklist", async () => {
+  const { mock, checklist, show } = await openChecklist({});
+  const peers = ["4", "5"].map((digit) => digit.repeat(64));
+  const line: ChecklistLine = { ...LINE, cure: { what: "shut_out" }, unheard: [mock.world.own] };
+  await show({ unpaired: peers, lines: [{ ...line, awaits_own_devices: true }] });
+  checklist.getByText(/^Write nothing on a device that is not paired/);
+  checklist.getByText("This topic waits for your other devices.");
+  checklist.getByText(/signs out all its browsers/);
+  await show({ lines: [{ ...line, unheard: [KEN], robbed: [KEN] }] });
+  checklist.getByText(/^This topic waits until the lost device of .Ken/);
+  expect(document.querySelector(".checklist .status-icon-done")).toBeNull();
+  await show({ reported_on: "6".repeat(64) });
+  checklist.getByText(/^A theft was reported on .?Device 66666666/);
+});
+
 it("a line that waits for devices is not done, and once ended does not say shut out", async () => {
   const { mock, checklist, show, press } = await openChecklist({});
   const unheard = [KEN, mock.world.own];

@@ -17,6 +17,7 @@ use kukuri_application::{
     operations::Progress,
     pairing,
     ports::Clock as _,
+    profile::ProfileFiles as _,
     views::DeviceKind,
 };
 use kukuri_domain::{PeerId, TopicName, topic::Visibility};
@@ -206,6 +207,7 @@ pub(super) async fn accept(args: &ProfileArgs, from: Option<&Path>) -> Result<()
     let ticket = pairing::parse_ticket(&text, &link, clock.now().unix)?;
     let checked = pairing::check_ticket(&place, Replace::Never, &ticket).await;
     unused::or_set_aside(&place, checked).await?;
+    let was_used = place.state()?.author.is_some();
     let lock = hold(args, &place).await?;
     let console = Console::of_process(args.json);
     console.remark(&say!(
@@ -236,6 +238,9 @@ pub(super) async fn accept(args: &ProfileArgs, from: Option<&Path>) -> Result<()
         let topics = client.topics().await?.len();
         let told = json!({ "author": author, "topics": topics, "is_complete": is_complete });
         console.answer(&told, |_| render::paired(&author, topics))?;
+        if was_used && client.own_devices().await?.checklist.reported_on.is_some() {
+            console.remark(&render::browsers_after_theft());
+        }
         say_if_incomplete(is_complete, console);
         Ok(())
     })
