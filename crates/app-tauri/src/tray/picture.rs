@@ -145,7 +145,10 @@ mod tests {
         let side = 24;
         let points = Picture::new(2, 2, &[0; 16]).with_count(side, count);
         let row = |y: usize| -> String {
-            let row = points[y * side * 4..(y + 1) * side * 4].chunks_exact(8);
+            let row = points[y * side * 4..(y + 1) * side * 4]
+                .as_chunks::<8>()
+                .0
+                .iter();
             row.map(|point| match point[..4] {
                 [0xff, 0xff, 0xff, 0xff] => '#',
                 [.., 0] => ' ',

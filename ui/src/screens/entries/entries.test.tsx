@@ -382,7 +382,9 @@ describe("deleting", () => {
     const app = await openEntries();
     rowOf("channel").focus();
     await app.user.keyboard("{Delete}");
-    expect(await screen.findByRole("dialog")).toHaveTextContent(/Delete .*channel.*\?.*will be erased/);
+    expect(await screen.findByRole("dialog")).toHaveTextContent(
+      /Delete .*channel.*\?.*will be erased/,
+    );
     expect(dialog().getByRole("button", { name: "Cancel" })).toHaveFocus();
     await app.user.click(dialog().getByRole("button", { name: "Delete the key" }));
     await waitFor(() => {
