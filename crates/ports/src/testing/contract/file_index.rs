@@ -343,7 +343,7 @@ async fn a_later_write_overwrites_or_deletes_a_value(store: &impl EventStore) {
     assert_eq!(unused().await, 0);
 }
 
-/// Checks for how long deleted and expired values name their files. `store` is empty, and its `clock` is at [`BASE`].
+/// Checks for how long deleted and expired values name their files. `store` is empty, and its `clock` is at `BASE`.
 ///
 /// # Panics
 /// When a promise is broken.
