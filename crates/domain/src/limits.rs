@@ -85,7 +85,7 @@ pub const SYNC_FRAME_BYTES_MAX: usize = EVENT_BYTES_MAX + 1_024;
 pub const SYNC_ANSWER_BYTES_MAX: usize = 1024 * 1024;
 
 /// Streams that a peer may open at once on a connection for gossip. Gossip sends each topic over a
-/// stream of its own, and sends nothing in any topic while it waits for a stream. It keeps the
+/// stream of its own, and cannot send in a topic until it has one. It keeps the
 /// streams of topics that the other side has left.
 pub const GOSSIP_STREAMS_MAX: u32 = 16_384;
 

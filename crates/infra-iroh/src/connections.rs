@@ -31,8 +31,10 @@ const PRUNE_ABOVE: usize = 256;
 /// After this both sides have surely taken note of a connection.
 const SETTLED_AFTER: Duration = Duration::from_secs(2);
 
-/// A peer has this long to answer a ping, or so many round trips if they take longer.
-const ANSWER_WAIT: Duration = Duration::from_millis(500);
+/// The time between two checks for the answer to a ping.
+const ANSWER_POLL_INTERVAL: Duration = Duration::from_millis(500);
+
+/// A peer has at least this many round trips to answer a ping.
 const ANSWER_ROUND_TRIPS: u32 = 4;
 
 /// Every connection of the endpoint, by peer. Cheap to clone.
@@ -282,18 +284,13 @@ impl Connections {
 
     /// The round trip to the farthest peer; zero without a connection.
     pub(crate) fn longest_round_trip(&self) -> Duration {
-        let live = self.live(|_| true);
+        let live = self.live();
         live.iter().map(round_trip).max().unwrap_or_default()
-    }
-
-    /// All open connections for gossip.
-    pub(crate) fn all_gossip(&self) -> Vec<Connection> {
-        self.live(|entry| entry.is_gossip)
     }
 
     /// The open connections that use a direct path, and also have a path through a relay.
     pub(crate) fn direct_with_spare_relay(&self) -> Vec<Connection> {
-        let mut live = self.live(|_| true);
+        let mut live = self.live();
         live.retain(|connection| {
             let paths = connection.paths();
             let is_direct = paths.iter().any(|path| path.is_selected() && path.is_ip());
@@ -302,10 +299,9 @@ impl Connections {
         live
     }
 
-    fn live(&self, is_wanted: impl Fn(&Entry) -> bool) -> Vec<Connection> {
+    fn live(&self) -> Vec<Connection> {
         let table = self.lock();
         let entries = table.by_peer.values().flatten();
-        let entries = entries.filter(|entry| is_wanted(entry));
         entries.filter_map(Entry::live).collect()
     }
 
@@ -329,11 +325,6 @@ impl Connections {
     }
 }
 
-/// Pings the peer, and returns whether any packet comes from it in time.
-pub(crate) async fn is_answering(connection: &Connection) -> bool {
-    answers_within(connection, ANSWER_WAIT).await
-}
-
 /// Pings the peer, and returns whether any packet comes from it within `wait`, or a few round trips if that is longer.
 pub(crate) async fn answers_within(connection: &Connection, wait: Duration) -> bool {
     let received = || connection.stats().udp_rx.datagrams;
@@ -345,7 +336,7 @@ pub(crate) async fn answers_within(connection: &Connection, wait: Duration) -> b
     }
     let deadline = Instant::now() + wait.max(round_trip(connection) * ANSWER_ROUND_TRIPS);
     while received() == before && Instant::now() < deadline {
-        tokio::time::sleep(ANSWER_WAIT).await;
+        tokio::time::sleep(ANSWER_POLL_INTERVAL).await;
     }
     received() > before
 }

@@ -1,18 +1,18 @@
-//! Topics over iroh-gossip: joining, what arrives, and asking a peer to become a neighbour.
+//! Topics over iroh-gossip's protocol: joining, and asking a peer to become a neighbour.
 //!
-//! Owns the subscriptions; `forwarding` moves what they yield to the engine. Must never let
-//! gossip dial a peer by itself where we were asked to: gossip does not tell that its dial
-//! failed, and keeps a peer whose first dial failed, or whose connection closed before it became
-//! a neighbour, in a state in which it never dials again. So we connect, which gives a truthful
-//! report, and hand the connection over, which mends that state.
+//! `driver` runs the protocol, `outbox` sends, and `delivery` passes what arrives to the engine. Must never leave a
+//! dial that the engine has asked for to the driver, which does not report how it ended. Besides, a peer that runs the
+//! library's own driver can be in a state in which it never answers us again, and only a new connection mends that.
 
-mod forwarding;
-mod stalls;
+mod delivery;
+mod driver;
+mod outbox;
+mod wire;
 
 use std::{sync::Arc, time::Duration};
 
 use iroh::{EndpointAddr, EndpointId, endpoint::Connection};
-use iroh_gossip::{Gossip, net::GOSSIP_ALPN};
+use iroh_gossip::{net::GOSSIP_ALPN, proto::Command};
 use kukuri_domain::TopicKeys;
 use kukuri_ports::{NetworkError, TopicLink};
 use tokio::{sync::mpsc, time::Instant};
@@ -27,7 +27,7 @@ use crate::{
     tasks::Tasks,
     topics::{Topic, Topics},
 };
-use forwarding::Forwarding;
+pub(crate) use driver::Driver;
 
 /// Capacity of a topic's channel to the engine: a burst of a second at the rate that one peer is
 /// allowed, twice over.
@@ -53,7 +53,7 @@ const REPLY_PATIENCE: Duration = Duration::from_secs(2);
 #[derive(Debug, Clone)]
 pub(crate) struct Links {
     pub(crate) dialler: Dialler,
-    pub(crate) gossip: Gossip,
+    pub(crate) gossip: Driver,
     pub(crate) connections: Connections,
     pub(crate) meetings: Meetings,
     /// Held while a connection is opened: all topics use the same. It has the time of the last reset that
@@ -65,26 +65,19 @@ pub(crate) struct Links {
 
 impl Links {
     /// Subscribes without dialling anybody. Dropping the link leaves the topic.
-    pub(crate) async fn join(&self, keys: Arc<TopicKeys>) -> Result<TopicLink, NetworkError> {
-        let subscribed = self.gossip.subscribe(keys.swarm.0.into(), Vec::new()).await;
-        let (sender, receiver) = subscribed.map_err(|_| NetworkError::Closed)?.split();
+    pub(crate) fn join(&self, keys: Arc<TopicKeys>) -> TopicLink {
         let (events, link) = mpsc::channel(TOPIC_EVENTS_CAPACITY);
         let left = self.tasks.shutdown().child_token();
-        let topic = Arc::new(Topic::new(keys, sender, events, left));
+        let topic = Arc::new(Topic::new(keys, events, left));
+        let serving = self.gossip.join(topic.clone());
         self.topics.insert(topic.clone());
         let topics = self.topics.clone();
-        let connections = self.connections.clone();
-        let gossip = self.gossip.clone();
         self.tasks.spawn(async move {
-            let anew = || gossip.subscribe(topic.keys.swarm.0.into(), Vec::new());
             let span = error_span!("gossip", topic = %topic.keys.id.short());
-            Forwarding::new(&topic, &connections)
-                .run(receiver, anew)
-                .instrument(span)
-                .await;
+            serving.instrument(span).await;
             topics.remove_ended(&topic);
         });
-        Ok(TopicLink { events: link })
+        TopicLink { events: link }
     }
 
     /// Connects to a peer and asks it to become a neighbour in the topic. Asking again really
@@ -129,8 +122,7 @@ impl Links {
             }
         };
         topic.record_asked(&connection);
-        let asked = topic.sender.join_peers(vec![id]).await;
-        asked.map_err(|_| NetworkError::NotJoined)?;
+        self.gossip.command(topic, Command::Join(vec![id]));
         Ok(connection_addresses(&connection))
     }
 
@@ -168,8 +160,7 @@ impl Links {
         let opened = self.dialler.connect(addr, GOSSIP_ALPN).await;
         let connection = opened.map_err(|failure| failure.into_error(peer))?;
         let superseded = self.connections.superseded_gossip(&connection);
-        let handed_over = self.gossip.handle_connection(connection.clone()).await;
-        handed_over.map_err(|_| NetworkError::Closed)?;
+        self.gossip.adopt(connection.clone());
         if !superseded.is_empty() {
             // Gossip no longer sends over them, and would keep them open for ever.
             self.tasks.spawn(async move {

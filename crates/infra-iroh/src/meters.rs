@@ -1,6 +1,6 @@
 //! What the network counts for a monitoring system.
 //!
-//! Owns the sums of the sync protocol, and the choice among the counters of the libraries. Must never
+//! Owns the sums of gossip and of the sync protocol, and the choice among iroh's counters. Must never
 //! count by topic or by peer.
 
 use std::sync::{
@@ -8,8 +8,8 @@ use std::sync::{
     atomic::{AtomicU64, Ordering},
 };
 
-use iroh::Endpoint;
-use iroh_gossip::Gossip;
+use iroh::{Endpoint, EndpointId};
+use iroh_gossip::proto::{DeliveryScope, Event, state::MessageKind};
 
 /// A number that only grows.
 #[derive(Debug, Default)]
@@ -48,7 +48,69 @@ pub struct SyncMeter {
     pub bytes: Arc<FrameBytes>,
 }
 
-/// A counter that a library keeps by itself.
+/// What gossip did, under the names that iroh-gossip's own metrics have.
+#[derive(Debug, Default)]
+pub struct GossipMeter {
+    /// Messages with data that came, repeated ones included.
+    pub msgs_data_recv: Count,
+    /// Messages to the whole topic that came for the first time.
+    pub delivered: Count,
+    /// The members that passed those on, summed over the messages.
+    pub hops: Count,
+    /// Messages that came for neighbours only.
+    pub delivered_near: Count,
+    pub(crate) msgs_dropped: Count,
+    pub(crate) actor_tick_dialer_success: Count,
+    pub(crate) actor_tick_dialer_failure: Count,
+    msgs_data_sent: Count,
+    msgs_ctrl_sent: Count,
+    msgs_ctrl_recv: Count,
+    msgs_data_sent_size: Count,
+    msgs_data_recv_size: Count,
+    msgs_ctrl_sent_size: Count,
+    msgs_ctrl_recv_size: Count,
+    neighbor_up: Count,
+    neighbor_down: Count,
+}
+
+impl GossipMeter {
+    pub(crate) fn count_sent(&self, kind: &MessageKind, bytes: usize) {
+        let (messages, size) = match kind {
+            MessageKind::Data => (&self.msgs_data_sent, &self.msgs_data_sent_size),
+            MessageKind::Control => (&self.msgs_ctrl_sent, &self.msgs_ctrl_sent_size),
+        };
+        messages.add(1);
+        size.add(bytes);
+    }
+
+    pub(crate) fn count_received(&self, kind: &MessageKind, bytes: usize) {
+        let (messages, size) = match kind {
+            MessageKind::Data => (&self.msgs_data_recv, &self.msgs_data_recv_size),
+            MessageKind::Control => (&self.msgs_ctrl_recv, &self.msgs_ctrl_recv_size),
+        };
+        messages.add(1);
+        size.add(bytes);
+    }
+
+    pub(crate) fn count_event(&self, event: &Event<EndpointId>) {
+        match event {
+            Event::NeighborUp(_) => self.neighbor_up.add(1),
+            Event::NeighborDown(_) => self.neighbor_down.add(1),
+            Event::Received(message) => match message.scope {
+                DeliveryScope::Neighbors => self.delivered_near.add(1),
+                DeliveryScope::Swarm(round) => {
+                    // The library keeps the number private, but not its serialised form.
+                    let bytes = postcard::to_vec(&round).expect("a vector has room");
+                    let hops: u16 = postcard::from_bytes(&bytes).expect("a round is a number");
+                    self.delivered.add(1);
+                    self.hops.add(hops.into());
+                }
+            },
+        }
+    }
+}
+
+/// A counter that is exported under the name that a library gives it.
 #[derive(Debug)]
 pub struct LibraryCounter {
     /// Its group and its name there.
@@ -60,18 +122,18 @@ pub struct LibraryCounter {
 }
 
 macro_rules! counters {
-    ($group:literal, $metrics:expr, $($field:ident: $help:literal,)*) => {
+    ($group:literal, $metrics:expr, $read:ident, $($field:ident: $help:literal,)*) => {
         vec![$(LibraryCounter {
             name: concat!($group, "_", stringify!($field)),
             help: $help,
-            value: $metrics.$field.get(),
+            value: $metrics.$field.$read(),
         }),*]
     };
 }
 
-pub(crate) fn of_gossip(gossip: &Gossip) -> Vec<LibraryCounter> {
+pub(crate) fn of_gossip(meter: &GossipMeter) -> Vec<LibraryCounter> {
     counters! {
-        "gossip", gossip.metrics(),
+        "gossip", meter, read,
         msgs_data_sent: "Messages with data that gossip sent",
         msgs_data_recv: "Messages with data that gossip received",
         msgs_ctrl_sent: "Control messages that gossip sent",
@@ -80,6 +142,7 @@ pub(crate) fn of_gossip(gossip: &Gossip) -> Vec<LibraryCounter> {
         msgs_data_recv_size: "Bytes of data that gossip received",
         msgs_ctrl_sent_size: "Bytes of control messages that gossip sent",
         msgs_ctrl_recv_size: "Bytes of control messages that gossip received",
+        msgs_dropped: "Messages that gossip dropped because a neighbour's queue was full",
         neighbor_up: "Neighbours that came",
         neighbor_down: "Neighbours that went",
         actor_tick_dialer_success: "Dials of gossip that succeeded",
@@ -89,7 +152,7 @@ pub(crate) fn of_gossip(gossip: &Gossip) -> Vec<LibraryCounter> {
 
 pub(crate) fn of_endpoint(endpoint: &Endpoint) -> Vec<LibraryCounter> {
     counters! {
-        "socket", endpoint.metrics().socket,
+        "socket", endpoint.metrics().socket, get,
         send_ipv4: "Bytes sent over IPv4",
         send_ipv6: "Bytes sent over IPv6",
         send_relay: "Bytes sent through relays",

@@ -21,10 +21,13 @@ use iroh::{
     endpoint::{RelayStatus, TransportAddrUsage},
     protocol::Router,
 };
-use iroh_gossip::{Gossip, net::GOSSIP_ALPN};
+use iroh_gossip::{
+    net::GOSSIP_ALPN,
+    proto::{Command, Scope},
+};
 use kukuri_domain::{
     PeerAddress, PeerId, SwarmId, TopicKeys, UnixMs,
-    limits::{GOSSIP_MESSAGE_BYTES_MAX, GOSSIP_PAYLOAD_BYTES_MAX},
+    limits::GOSSIP_PAYLOAD_BYTES_MAX,
     peer::PathKind,
     topic::{GroupId, Visibility},
     wire::{FILES_ALPN, GROUP_ALPN, MEET_ALPN, SYNC_ALPN},
@@ -49,7 +52,7 @@ use crate::{
     dht::DhtClient,
     endpoint::{NetworkConfig, NetworkMode, bind},
     files::{self, FilesClient, FilesServer},
-    gossip::Links,
+    gossip::{Driver, Links},
     group::{GroupClient, GroupServer, ServedGroups},
     handshake::Handshake,
     home_relay::HomeRelay,
@@ -59,7 +62,7 @@ use crate::{
     mdns::{Learnt, Mdns, MdnsSource},
     meet::MeetServer,
     meetings::Meetings,
-    meters::{self, LibraryCounter, SyncMeter},
+    meters::{self, GossipMeter, LibraryCounter, SyncMeter},
     serving::STREAMS_PER_CONNECTION_MAX,
     shares::EXCHANGES_PER_PEER_MAX,
     silent_paths::close_silent_paths,
@@ -137,10 +140,12 @@ impl Network {
                 .add(mdns.clone());
         }
         let dialler = Dialler::new(endpoint.clone(), known.clone(), config.own_relays());
-        // The stock frame size, stated because members with another would not understand us.
-        let gossip = Gossip::builder()
-            .max_message_size(GOSSIP_MESSAGE_BYTES_MAX)
-            .spawn(endpoint.clone());
+        let gossip = Driver::start(
+            endpoint.clone(),
+            dialler.clone(),
+            connections.clone(),
+            tasks.clone(),
+        );
         let clocks = PeerClocks::default();
         let groups = ServedGroups::default();
         let sync_meter = Arc::new(SyncMeter::default());
@@ -173,7 +178,6 @@ impl Network {
             topics: topics.clone(),
             tasks: tasks.clone(),
         };
-        tasks.spawn(links.clone().end_stalls());
         let uses_relays = config.mode == NetworkMode::Internet;
         if uses_relays {
             tasks.spawn(close_silent_paths(connections.clone()));
@@ -250,10 +254,9 @@ impl Network {
         MdnsSource::new(self.0.mdns.clone())
     }
 
-    /// The gossip that all topics go over, for measurements. A caller that joins or leaves a topic
-    /// by it takes the topic away from this network.
-    pub fn gossip(&self) -> &Gossip {
-        &self.0.links.gossip
+    /// What gossip has done.
+    pub fn gossip_meter(&self) -> &GossipMeter {
+        self.0.links.gossip.meter()
     }
 
     /// What the sync protocol has done.
@@ -264,7 +267,7 @@ impl Network {
     /// What the libraries below have counted.
     pub fn library_counters(&self) -> Vec<LibraryCounter> {
         let mut counters = meters::of_endpoint(&self.0.endpoint);
-        counters.extend(meters::of_gossip(self.gossip()));
+        counters.extend(meters::of_gossip(self.gossip_meter()));
         counters
     }
 
@@ -312,14 +315,15 @@ impl Network {
         remote.is_none_or(|remote| remote.addrs().next().is_some())
     }
 
-    /// Checks what goes to gossip: a longer message would make receivers drop the topic's stream.
-    fn outgoing(&self, topic: SwarmId, payload: &Bytes) -> Result<Arc<Topic>, NetworkError> {
+    /// Hands a payload to gossip, unless it is so long that receivers would drop the topic's stream.
+    fn gossip(&self, topic: SwarmId, payload: Bytes, scope: Scope) -> Result<(), NetworkError> {
         let topic = self.topic(topic)?;
         if payload.len() > GOSSIP_PAYLOAD_BYTES_MAX {
-            Err(NetworkError::TooLarge(payload.len()))
-        } else {
-            Ok(topic)
+            return Err(NetworkError::TooLarge(payload.len()));
         }
+        let command = Command::Broadcast(payload, scope);
+        self.0.links.gossip.command(&topic, command);
+        Ok(())
     }
 
     async fn path(&self, peer: PeerId) -> PeerPath {
@@ -426,7 +430,7 @@ impl TopicNetwork for Network {
 
     async fn join(&self, topic: Arc<TopicKeys>) -> Result<TopicLink, NetworkError> {
         self.check_open()?;
-        self.0.links.join(topic).await
+        Ok(self.0.links.join(topic))
     }
 
     async fn leave(&self, topic: SwarmId) -> Result<(), NetworkError> {
@@ -462,12 +466,7 @@ impl TopicNetwork for Network {
     }
 
     async fn broadcast(&self, topic: SwarmId, payload: Bytes) -> Result<(), NetworkError> {
-        let topic = self.outgoing(topic, &payload)?;
-        topic
-            .sender
-            .broadcast(payload)
-            .await
-            .map_err(|_| NetworkError::NotJoined)
+        self.gossip(topic, payload, Scope::Swarm)
     }
 
     async fn broadcast_neighbours(
@@ -475,12 +474,7 @@ impl TopicNetwork for Network {
         topic: SwarmId,
         payload: Bytes,
     ) -> Result<(), NetworkError> {
-        let topic = self.outgoing(topic, &payload)?;
-        topic
-            .sender
-            .broadcast_neighbors(payload)
-            .await
-            .map_err(|_| NetworkError::NotJoined)
+        self.gossip(topic, payload, Scope::Neighbors)
     }
 
     async fn request_sync(

@@ -10,7 +10,6 @@ use std::{
 };
 
 use iroh::{EndpointId, endpoint::Connection};
-use iroh_gossip::api::GossipSender;
 use kukuri_domain::{SwarmId, TopicKeys};
 use kukuri_ports::PeerEvent;
 use tokio::sync::{mpsc, watch};
@@ -24,7 +23,6 @@ const ASKED_MAX: usize = 1_024;
 #[derive(Debug)]
 pub(crate) struct Topic {
     pub(crate) keys: Arc<TopicKeys>,
-    pub(crate) sender: GossipSender,
     pub(crate) events: mpsc::Sender<PeerEvent>,
     /// Cancelled when the topic is left.
     pub(crate) left: CancellationToken,
@@ -34,13 +32,11 @@ pub(crate) struct Topic {
 impl Topic {
     pub(crate) fn new(
         keys: Arc<TopicKeys>,
-        sender: GossipSender,
         events: mpsc::Sender<PeerEvent>,
         left: CancellationToken,
     ) -> Self {
         Self {
             keys,
-            sender,
             events,
             left,
             links: Mutex::default(),
@@ -96,7 +92,7 @@ impl Topic {
         self.links().neighbours.remove(&peer);
     }
 
-    /// Who is one, as far as the engine was told.
+    /// The present neighbours.
     pub(crate) fn neighbours(&self) -> BTreeSet<EndpointId> {
         self.links().neighbours.clone()
     }

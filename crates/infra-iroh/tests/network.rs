@@ -20,6 +20,8 @@ mod meet;
 mod netns;
 #[path = "network/pkarr.rs"]
 mod pkarr;
+#[path = "network/queues.rs"]
+mod queues;
 #[path = "network/redial.rs"]
 mod redial;
 #[path = "network/relay.rs"]

@@ -1,24 +1,17 @@
 //! The simulator beside real nodes: what it says of a large swarm is worth as much as it is like a
 //! swarm of a size that one process can hold.
 
-use std::{
-    sync::{
-        Arc,
-        atomic::{AtomicU64, Ordering},
-    },
-    time::{Duration, Instant},
-};
+use std::time::{Duration, Instant};
 
-use futures_util::StreamExt as _;
-use iroh_gossip::api::{Event, GossipReceiver};
 use kukuri_application::testing::deadline;
-use kukuri_domain::{TopicKeys, TopicName};
+use kukuri_domain::TopicName;
 use kukuri_harness::{
     node::{NodeOptions, TestNode, eventually, fresh_topic, shutdown_all},
     usage::cpu_seconds,
 };
-use kukuri_sim::{Plan, World, world::hops};
-use tokio::{task::JoinSet, time::sleep};
+use kukuri_infra_iroh::meters::{Count, GossipMeter};
+use kukuri_sim::{Plan, World};
+use tokio::time::sleep;
 
 const NODES: usize = 50;
 const POSTS: usize = 100;
@@ -130,17 +123,7 @@ async fn real() -> anyhow::Result<Seen> {
     until_at_rest().await?;
 
     // From here on it is counted what gossip brings.
-    let count = Arc::new(Count::default());
-    let mut listening = JoinSet::new();
-    for node in &nodes {
-        let id = iroh_gossip::TopicId::from_bytes(TopicKeys::public(topic.clone()).swarm.0);
-        let subscribed = node.network.gossip().subscribe(id, Vec::new()).await?;
-        let (sender, receiver) = subscribed.split();
-        listening.spawn(note(receiver, count.clone()));
-        // The topic stays joined by the node itself.
-        drop(sender);
-    }
-    let before = data_messages(&nodes);
+    let before = Gossiped::by(&nodes);
     let pause = post_all(&nodes, &topic).await?;
     let mut delays_us = Vec::new();
     for node in &nodes {
@@ -157,49 +140,39 @@ async fn real() -> anyhow::Result<Seen> {
             }
         }
     }
-    let content = data_messages(&nodes) - before - count.neighbours.load(Ordering::Relaxed);
-    let swarm = count.swarm.load(Ordering::Relaxed);
+    let after = Gossiped::by(&nodes);
+    let delivered = (after.delivered - before.delivered) as f64;
     let seen = Seen {
-        hops: count.hops.load(Ordering::Relaxed) as f64 / swarm as f64,
-        copies: content as f64 / swarm as f64,
+        hops: (after.hops - before.hops) as f64 / delivered,
+        copies: (after.copies - before.copies) as f64 / delivered,
         p50_ms: percentile(delays_us.iter().copied(), 50),
         p99_ms: percentile(delays_us.iter().copied(), 99),
         pause,
     };
-    listening.abort_all();
     shutdown_all(nodes).await?;
     Ok(seen)
 }
 
-/// What gossip gave to the topic's subscribers.
-#[derive(Default)]
-struct Count {
-    swarm: AtomicU64,
-    hops: AtomicU64,
-    neighbours: AtomicU64,
+/// The messages to the whole topic that all nodes have received so far.
+struct Gossiped {
+    delivered: u64,
+    hops: u64,
+    /// With those that came again.
+    copies: u64,
 }
 
-async fn note(mut receiver: GossipReceiver, count: Arc<Count>) {
-    while let Some(Ok(event)) = receiver.next().await {
-        let Event::Received(message) = event else {
-            continue;
+impl Gossiped {
+    fn by(nodes: &[TestNode]) -> Self {
+        let sum = |count: fn(&GossipMeter) -> &Count| -> u64 {
+            let meters = nodes.iter().map(|node| node.network.gossip_meter());
+            meters.map(|meter| count(meter).read()).sum()
         };
-        match hops(&message.scope) {
-            Some(hops) => {
-                count.swarm.fetch_add(1, Ordering::Relaxed);
-                count.hops.fetch_add(hops, Ordering::Relaxed);
-            }
-            None => {
-                count.neighbours.fetch_add(1, Ordering::Relaxed);
-            }
+        Self {
+            delivered: sum(|meter| &meter.delivered),
+            hops: sum(|meter| &meter.hops),
+            copies: sum(|meter| &meter.msgs_data_recv) - sum(|meter| &meter.delivered_near),
         }
     }
-}
-
-/// Messages with content that all nodes received, those that came again included.
-fn data_messages(nodes: &[TestNode]) -> u64 {
-    let received = |node: &TestNode| node.network.gossip().metrics().msgs_data_recv.get();
-    nodes.iter().map(received).sum()
 }
 
 /// Posts in turn. Simulated nodes need no processor, so each post waits until the real ones are done

@@ -7,7 +7,6 @@ mod faults;
 mod finding;
 mod gossip;
 
-pub use gossip::hops;
 mod links;
 mod sync;
 

@@ -139,7 +139,7 @@ impl World {
 }
 
 /// How many others a message to all passed on its way; `None` for one to neighbours only.
-pub fn hops(scope: &proto::DeliveryScope) -> Option<u64> {
+fn hops(scope: &proto::DeliveryScope) -> Option<u64> {
     // The number itself is private to the protocol; its serialised form is not.
     let form = serde_json::to_value(scope).ok()?;
     form.get("Swarm")?.as_u64()

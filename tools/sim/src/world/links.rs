@@ -3,6 +3,7 @@
 //! Owns what iroh-gossip's driver (`net.rs` of that crate) does with connections, its two traps
 //! included: a peer whose dial failed is never dialled again, and nothing is sent any more to one
 //! whose connection ended before it was a neighbour. And what `infra_iroh::gossip` does about it.
+//! Our own driver has neither trap, but stock programs and nodes on 0.5.0 do, so the swarm keeps the harder case.
 
 use iroh_gossip::proto;
 use kukuri_domain::PeerId;
