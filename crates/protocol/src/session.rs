@@ -11,7 +11,7 @@
 //! `fetching` (what peers say they have) lead to `storing` (commit, notice, telling on), which
 //! feeds `receipts`. In a private topic `writers` says whose events are taken, and statements about
 //! who belongs to it are handed to its membership. In a circle topic `circle` says it. Own posts take `outgoing` to the same `storing`, and `bursts` offers
-//! those that gossip would delay. What neither brought is found
+//! those that do not fit into gossip's trickle. What neither brought is found
 //! by `syncing`, and `healing` notices that it has to be looked for; `agreements` keeps what they find. While the store takes nothing,
 //! `stalled` keeps both from fetching. `full` leaves out the entries and profiles that have no room.
 
@@ -61,6 +61,7 @@ use rand::{RngExt as _, SeedableRng as _, rngs::StdRng};
 
 use agreements::Agreements;
 use bucket::{Buckets, Rate};
+use bursts::Bursts;
 use clocks::Clocks;
 use delayed::Delayed;
 use early::Early;
@@ -156,7 +157,7 @@ pub struct Session {
 
     peer_buckets: Buckets<PeerId>,
     author_buckets: Buckets<AuthorId>,
-    own_bucket: Buckets<AuthorId>,
+    bursts: Bursts,
     /// Waits for the delivering peer's bucket.
     unverified: Delayed<Turn, Unverified>,
     /// Who of them was served last.
@@ -194,7 +195,7 @@ pub struct Session {
     storing: Storing,
     fullness: Fullness,
 
-    /// Own events that were broadcast lately, so that none goes out twice.
+    /// Own events that were broadcast or offered lately, so that none goes out twice.
     sent: SeenSet,
     is_loading_unsent: bool,
 
@@ -240,7 +241,7 @@ impl Session {
             commits: HashMap::new(),
             peer_buckets: Buckets::new(peer_rate, PEER_BUCKETS_MAX),
             author_buckets: Buckets::new(author_rate, AUTHOR_BUCKETS_MAX),
-            own_bucket: bursts::own_bucket(),
+            bursts: Bursts::default(),
             unverified: Delayed::new(DELAYED_PER_STAGE_MAX),
             unaffordable: Delayed::new(DELAYED_PER_STAGE_MAX),
             is_delay_timer_running: false,

@@ -63,12 +63,17 @@ impl<K: Eq + Hash + Copy> Buckets<K> {
 
     /// Takes a token if there is one.
     pub(super) fn take(&mut self, key: K, now_ms: u64) -> bool {
-        let level = self.level(&key, now_ms);
-        if level < TOKEN {
+        self.take_many(key, 1, now_ms)
+    }
+
+    /// Takes so many tokens if all of them are there.
+    pub(super) fn take_many(&mut self, key: K, tokens: u32, now_ms: u64) -> bool {
+        let cost = u64::from(tokens) * TOKEN;
+        let Some(level) = self.level(&key, now_ms).checked_sub(cost) else {
             return false;
-        }
+        };
         let bucket = Bucket {
-            level: level - TOKEN,
+            level,
             at_ms: now_ms,
         };
         if self.buckets.contains_key(&key) || self.has_room(now_ms) {

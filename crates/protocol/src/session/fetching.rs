@@ -112,7 +112,7 @@ impl Session {
             self.want(from, id, false);
         }
         let is_behind = |supplier: &Supplier| supplier.wanted.len() >= WANTED_PER_PEER_MAX;
-        if self.is_private() && self.suppliers.get(&from).is_some_and(is_behind) {
+        if self.suppliers.get(&from).is_some_and(is_behind) {
             // A burst is longer than the list. A run finds the rest.
             self.sync_with(from, now);
         }

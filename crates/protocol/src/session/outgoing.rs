@@ -13,20 +13,30 @@ use kukuri_domain::{
 };
 use kukuri_ports::{Origin, PostState};
 
-use super::{Arrival, Effect, PostRefused, PostToken, Session, Timer, storing::PendingCommit};
+use super::{
+    Arrival, Effect, PostRefused, PostToken, Session, Timer, bursts::Gossiped,
+    storing::PendingCommit,
+};
 use crate::session::Event;
 
-/// Own events that [`Effect::LoadUnsent`] loads at once: a quarter second of broadcasts, paced
-/// so that the neighbours' buckets are not overrun.
+/// Own events that [`Effect::LoadUnsent`] loads at once.
 pub const UNSENT_PER_LOAD_MAX: u32 = 256;
 
-/// Milliseconds between two such loads. 256 a second stay below what a peer accepts unasked
-/// ([`kukuri_domain::limits::PEER_EVENTS_PER_SECOND`]).
+/// Milliseconds between two such loads. The sync with a new neighbour brings it a long backlog sooner.
 const UNSENT_EVERY_MS: u64 = 1_000;
 
-/// Own events that are remembered as broadcast, some loads' worth: the store's note of it may
+/// Own events that are remembered as sent, some loads' worth: the store's note of it may
 /// come later than the next load.
 pub(super) const SENT_REMEMBERED_MAX: usize = 4_096;
+
+/// Own events that go out together.
+#[derive(Default)]
+struct Sending {
+    /// Their ids, by the number of neighbours that take them.
+    ids: BTreeMap<u32, Vec<EventId>>,
+    gossiped: Vec<Bytes>,
+    offered: Vec<(EventId, PeerId)>,
+}
 
 impl Session {
     /// Has the own posts that the topic takes stored in one transaction.
@@ -65,9 +75,7 @@ impl Session {
         is_new: &[bool],
         now: Now,
     ) {
-        let mut sent: BTreeMap<u32, Vec<EventId>> = BTreeMap::new();
-        let mut frames = Vec::new();
-        let mut offered = Vec::new();
+        let mut sending = Sending::default();
         let is_new = is_new.iter().copied().chain(iter::repeat(false));
         for ((token, event), is_new) in posts.into_iter().zip(is_new) {
             let event = event.into_signed();
@@ -81,24 +89,35 @@ impl Session {
             self.push(Effect::PostDone { token, result });
             self.wrote(event.order().at(), now);
             if sent_to > 0 {
-                self.sent.insert(id);
-                sent.entry(sent_to).or_default().push(id);
-                if self.may_gossip(now) {
-                    frames.push(self.announcing(&event));
-                } else {
-                    offered.push((id, self.local));
-                }
+                self.add_to(&mut sending, &event, sent_to, now);
             }
             if is_new {
                 self.show(event, Arrival::Local, now);
             }
         }
-        for (neighbours, ids) in sent {
+        self.send(sending);
+    }
+
+    /// Chooses between gossip and an offer for an own event, which so many neighbours take.
+    fn add_to(&mut self, sending: &mut Sending, event: &SignedEvent, takers: u32, now: Now) {
+        let id = event.id();
+        self.sent.insert(id);
+        sending.ids.entry(takers).or_default().push(id);
+        let frame = GossipFrame::announcing(event.to_wire(), self.topic.visibility);
+        if self.may_gossip(Gossiped::OwnEvents, &frame, now) {
+            sending.gossiped.push(frame.into());
+        } else {
+            sending.offered.push((id, self.local));
+        }
+    }
+
+    fn send(&mut self, sending: Sending) {
+        for (neighbours, ids) in sending.ids {
             self.push(Effect::RecordSent { ids, neighbours });
         }
-        self.offer(&offered);
+        self.offer(&sending.offered);
         // Last, since the runtime goes on with the task that it woke last.
-        for frame in frames {
+        for frame in sending.gossiped {
             self.push(Effect::Broadcast(frame));
         }
     }
@@ -133,7 +152,8 @@ impl Session {
     pub(super) fn unsent(&mut self, events: Vec<SignedEvent>, now: Now) {
         self.is_loading_unsent = false;
         let may_be_more = events.len() >= UNSENT_PER_LOAD_MAX as usize;
-        let mut sent: BTreeMap<u32, Vec<EventId>> = BTreeMap::new();
+        let mut sending = Sending::default();
+        let mut states = Vec::new();
         for event in events {
             let id = event.id();
             let takers = self.takers(event.order().at(), now);
@@ -142,24 +162,18 @@ impl Session {
                 continue;
             }
             self.seen.insert(id);
-            self.sent.insert(id);
-            self.push(Effect::Broadcast(self.announcing(&event)));
-            sent.entry(takers).or_default().push(id);
-        }
-        if sent.is_empty() {
-            return;
-        }
-        for (neighbours, ids) in sent {
-            self.push(Effect::RecordSent {
-                ids: ids.clone(),
-                neighbours,
-            });
+            self.add_to(&mut sending, &event, takers, now);
             let state = PostState {
-                sent_to: neighbours,
+                sent_to: takers,
                 held_by: 0,
             };
-            self.held(ids.into_iter().map(|id| (id, state)).collect());
+            states.push((id, state));
         }
+        if states.is_empty() {
+            return;
+        }
+        self.send(sending);
+        self.held(states);
         if may_be_more {
             self.push(Effect::StartTimer {
                 timer: Timer::Unsent,
@@ -173,9 +187,5 @@ impl Session {
         for (id, state) in held {
             self.push(Effect::Emit(Event::PostState { id, state }));
         }
-    }
-
-    fn announcing(&self, event: &SignedEvent) -> Bytes {
-        GossipFrame::announcing(event.to_wire(), self.topic.visibility).into()
     }
 }

@@ -6,16 +6,18 @@
 use std::{collections::BTreeMap, iter, mem};
 
 use kukuri_domain::{
-    EventId, EventOrder, Now, PeerId, SignedEvent, VerifiedEvent,
+    EventId, Now, PeerId, SignedEvent, VerifiedEvent,
     event::{Meaning, Reply},
     limits::IDS_PER_FRAME_MAX,
     mailbox::SmallCopy,
     roster::KEY_REQUEST_KIND,
-    wire::{GossipFrame, last_cut},
 };
 use kukuri_ports::Origin;
 
-use super::{Arrival, CommitToken, Effect, PostRefused, PostToken, Session, stalled::Refusal};
+use super::{
+    Arrival, CommitToken, Effect, PostRefused, PostToken, Session, bursts::Learned,
+    stalled::Refusal,
+};
 use crate::session::Event;
 
 /// A genuine, admitted event of a peer.
@@ -133,11 +135,16 @@ impl Session {
         ) in events.into_iter().zip(is_new)
         {
             self.record_stored(event.id(), is_new);
+            let learning = Learned {
+                order: event.order(),
+                author: event.author(),
+                giver: from,
+            };
             if from == self.local {
                 // From the plain topic or the mailbox: it says nothing about gossip here, nor about any peer.
                 if is_new {
                     self.acknowledge((event.id(), event.author()), from, false);
-                    handed.push((event.order(), from));
+                    handed.push(learning);
                     self.show(event.into_signed(), arrival, now);
                 }
                 continue;
@@ -156,7 +163,7 @@ impl Session {
             self.acknowledge((event.id(), event.author()), from, is_direct);
             let event = event.into_signed();
             if arrival == Arrival::Fetched {
-                learned.push((event.order(), from));
+                learned.push(learning);
             }
             self.show(event, arrival, now);
         }
@@ -166,18 +173,18 @@ impl Session {
         if let Some(peer) = newest_of.filter(|_| new > 0) {
             self.push(Effect::Emit(Event::Fetched { peer, new }));
         }
-        if let Some(newest) = learned.iter().map(|(order, _)| order.at()).max() {
+        if let Some(newest) = learned.iter().map(|event| event.order.at()).max() {
             self.learned(newest, now);
         }
         let stranger = learned
             .iter()
-            .filter(|(_, from)| !self.neighbours.contains_key(from))
-            .min();
-        if let Some((oldest, from)) = stranger {
-            self.learned_of_stranger(*from, oldest.at(), now);
+            .filter(|event| !self.neighbours.contains_key(&event.giver))
+            .min_by_key(|event| event.order);
+        if let Some(oldest) = stranger {
+            self.learned_of_stranger(oldest.giver, oldest.order.at(), now);
         }
         learned.extend(handed);
-        self.announce_fetched(learned, now);
+        self.pass_on(learned, now);
     }
 
     pub(super) fn record_stored(&mut self, id: EventId, is_new: bool) {
@@ -243,34 +250,6 @@ impl Session {
     fn show_changed(&mut self, posts: impl IntoIterator<Item = EventId>) {
         for id in posts {
             self.push(Effect::Emit(Event::PostChanged { id }));
-        }
-    }
-
-    /// Tells the other neighbours of what one of them gave over a stream: gossip does not carry
-    /// it on. Of a long answer only the newest, and that there is more. A summary leaves out
-    /// the last seconds, so a private topic offers the events of those.
-    fn announce_fetched(&mut self, mut learned: Vec<(EventOrder, PeerId)>, now: Now) {
-        let is_giver = |peer: &PeerId| learned.iter().all(|(_, from)| from == peer);
-        if learned.is_empty() || self.neighbours.keys().all(is_giver) {
-            return;
-        }
-        learned.sort();
-        let first = learned.len().saturating_sub(IDS_PER_FRAME_MAX);
-        let ids = learned[first..].iter().map(|(order, _)| order.id).collect();
-        self.push(Effect::BroadcastNeighbours(
-            GossipFrame::Have(ids).encode().into(),
-        ));
-        if self.is_private() {
-            let cut = last_cut(now.unix);
-            let recent = learned[..first]
-                .iter()
-                .filter(|(order, _)| order.at() >= cut);
-            self.offer(&Vec::from_iter(
-                recent.map(|(order, from)| (order.id, *from)),
-            ));
-        }
-        if first > 0 {
-            self.tell_that_it_changed(now);
         }
     }
 }

@@ -472,6 +472,11 @@ impl Session {
             return;
         }
         if self.may_offer(peer, now) {
+            for id in &ids {
+                if !self.is_known(id) {
+                    self.bursts.offered.insert(*id);
+                }
+            }
             self.announced(peer, ids);
         } else {
             self.counters.dropped += ids.len() as u64;

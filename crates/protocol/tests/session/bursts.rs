@@ -1,8 +1,11 @@
-//! More events at once than gossip takes from one author.
+//! More at once than gossip's trickle carries.
 
 use std::sync::Arc;
 
-use kukuri_domain::{EventId, TopicKeys, UnixMs, VerifiedEvent, event::Draft, topic::GroupId};
+use kukuri_domain::{
+    EventId, TopicKeys, UnixMs, VerifiedEvent, event::Draft, limits::IDS_PER_REQUEST_MAX,
+    topic::GroupId,
+};
 use kukuri_ports::{SyncAnswer, SyncRequest};
 use kukuri_protocol::session::{Input, Session, Writers};
 
@@ -53,7 +56,7 @@ fn offered(bench: &Bench, to: u8) -> Vec<EventId> {
 }
 
 #[test]
-fn a_private_topic_offers_what_gossip_would_delay() {
+fn a_private_topic_offers_what_does_not_fit_into_the_trickle() {
     let mut bench = member();
     let events = burst(1, 321, START);
     let seen = post_all(&mut bench, &events[..300]);
@@ -79,11 +82,42 @@ fn a_private_topic_offers_what_gossip_would_delay() {
 }
 
 #[test]
-fn a_public_topic_offers_nothing() {
+fn a_public_topic_has_the_same_trickle() {
     let mut bench = Bench::with_neighbours(&[1]);
-    let seen = post_all(&mut bench, &posts(1, 300));
-    assert_eq!(count(&seen, "broadcast event"), 300);
-    assert!(bench.calls.is_empty());
+    let events = posts(1, 300);
+    let seen = post_all(&mut bench, &events);
+    assert_eq!(count(&seen, "broadcast event"), 250);
+    assert_eq!(offered(&bench, 1), ids(&events[250..]));
+}
+
+/// A hundred posts whose frames have a little over 3,000 bytes, of which the trickle holds 25.
+fn long_posts() -> Vec<VerifiedEvent> {
+    let author = Author::new(1);
+    let text = "x".repeat(3_000);
+    (0..100).map(|n| author.post(&text, n)).collect()
+}
+
+#[test]
+fn the_trickle_counts_bytes() {
+    let mut bench = Bench::with_neighbours(&[1]);
+    let events = long_posts();
+    let seen = post_all(&mut bench, &events[..50]);
+    assert_eq!(count(&seen, "broadcast event"), 25);
+    assert_eq!(offered(&bench, 1), ids(&events[25..50]));
+    bench.pass(1_000);
+    let seen = post_all(&mut bench, &events[50..]);
+    assert_eq!(count(&seen, "broadcast event"), 5);
+}
+
+#[test]
+fn what_was_written_alone_goes_out_by_the_same_rule() {
+    let mut bench = Bench::new();
+    let events = long_posts();
+    bench.unsent = signed(&events);
+    let seen = bench.tell(Input::NeighborUp(peer(1)));
+    assert_eq!(count(&seen, "broadcast event"), 25);
+    assert_eq!(count(&seen, "note 100 sent 1"), 1);
+    assert_eq!(offered(&bench, 1), ids(&events[25..]));
 }
 
 #[test]
@@ -107,19 +141,65 @@ fn a_run_follows_a_failed_offer() {
     assert!(matches!(last, Some((asked, SyncRequest::Summary(_))) if *asked == peer(1)));
 }
 
-#[test]
-fn a_fetched_burst_is_offered_to_the_others_and_a_history_is_not() {
-    for (at, passed_on) in [(START, 36), (UnixMs(START.0 - 60_000), 0)] {
-        let mut bench = member();
-        let events = burst(2, 100, at);
+/// Neighbour 1 offers the events, and gives them. Returns the ids that neighbour 2 is offered.
+fn passed_on(bench: &mut Bench, events: &[VerifiedEvent]) -> Vec<EventId> {
+    let mut passed_on = Vec::new();
+    for some in events.chunks(IDS_PER_REQUEST_MAX) {
         bench.tell(Input::Offered {
             peer: peer(1),
-            ids: ids(&events),
+            ids: ids(some),
             more: false,
+        });
+        bench.answer_with(signed(some));
+        assert_eq!(offered(bench, 1), [], "it gave them");
+        passed_on.extend(offered(bench, 2));
+        while !bench.calls.is_empty() {
+            bench.answer(Some(SyncAnswer::nothing()));
+        }
+    }
+    passed_on
+}
+
+#[test]
+fn what_was_offered_is_offered_on_whenever_it_was_written() {
+    for at in [START, UnixMs(START.0 - 3_600_000)] {
+        let events = burst(2, 100, at);
+        assert_eq!(passed_on(&mut member(), &events), ids(&events));
+    }
+}
+
+#[test]
+fn of_a_history_only_what_a_summary_leaves_out_is_offered_on() {
+    for (at, offers, summaries) in [(START, 36, 0), (UnixMs(START.0 - 60_000), 0, 1)] {
+        let mut bench = member();
+        let events = burst(2, 100, at);
+        bench.tell(Input::Missing {
+            from: peer(1),
+            ids: ids(&events),
         });
         let seen = bench.answer_with(signed(&events));
         assert_eq!(count(&seen, "neighbours have 64"), 1);
-        assert_eq!(offered(&bench, 2), ids(&events[..passed_on]));
-        assert_eq!(offered(&bench, 1), []);
+        assert_eq!(offered(&bench, 2), ids(&events[..offers]));
+        assert_eq!(count(&seen, "neighbours summary"), summaries);
     }
+}
+
+#[test]
+fn a_strangers_flood_is_offered_on_only_at_an_authors_rate() {
+    let mut bench = Bench::with_neighbours(&[1, 2]);
+    let flood = posts(2, 4_500);
+    assert_eq!(passed_on(&mut bench, &flood[..4_200]).len(), 4_096);
+    assert_eq!(passed_on(&mut bench, &posts(3, 10)).len(), 10);
+    bench.pass(1_000);
+    while !bench.calls.is_empty() {
+        bench.answer(Some(SyncAnswer::nothing()));
+    }
+    assert_eq!(passed_on(&mut bench, &flood[4_200..]).len(), 100);
+}
+
+#[test]
+fn invented_authors_gain_nothing_beyond_their_givers_rate() {
+    let mut bench = Bench::with_neighbours(&[1, 2]);
+    let flood: Vec<VerifiedEvent> = (2..5).flat_map(|author| posts(author, 2_800)).collect();
+    assert_eq!(passed_on(&mut bench, &flood).len(), 8_192);
 }

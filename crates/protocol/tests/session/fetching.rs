@@ -63,8 +63,8 @@ fn what_one_neighbour_gave_is_told_to_the_others() {
     check(&[], 1, &[]);
     check(&[2], 1, &["neighbours have 1"]);
     check(&[2, 3], 64, &["neighbours have 64"]);
-    // What is newer than the last cut is not in the summary yet.
-    check(&[2], 100, &["neighbours have 64", "neighbours summary 0"]);
+    // The others are recent, so they are offered and need no summary.
+    check(&[2], 100, &["neighbours have 64"]);
 }
 
 #[test]

@@ -104,9 +104,9 @@ fn what_was_posted_alone_goes_out_with_the_first_neighbour() {
     assert_eq!(
         bench.tell(Input::NeighborUp(peer(1))),
         [
+            "note 2 sent 1",
             "broadcast event p0",
             "broadcast event p1",
-            "note 2 sent 1",
             "state sent 1 held 0",
             "state sent 1 held 0",
             "call 1 newest 200"
@@ -128,18 +128,19 @@ fn what_was_posted_alone_goes_out_with_the_first_neighbour() {
 fn unsent_posts_go_out_in_paced_loads_and_each_once() {
     let mut bench = Bench::new();
     let all = signed(&posts(1, u64::from(UNSENT_PER_LOAD_MAX) + 1));
-    let broadcasts = |seen: Vec<String>| seen.iter().filter(|s| s.starts_with("broadcast")).count();
+    let notes =
+        |seen: Vec<String>| Vec::from_iter(seen.into_iter().filter(|s| s.starts_with("note")));
     bench.unsent = all[..all.len() - 1].to_vec();
     assert_eq!(
-        broadcasts(bench.tell(Input::NeighborUp(peer(1)))),
-        all.len() - 1
+        notes(bench.tell(Input::NeighborUp(peer(1)))),
+        ["note 256 sent 1"]
     );
-    assert_eq!(broadcasts(bench.pass(999)), 0);
+    assert_eq!(notes(bench.pass(999)), [""; 0]);
     // The store has not recorded it yet and gives the same again, with one more.
     bench.unsent = all.clone();
-    assert_eq!(broadcasts(bench.pass(1)), 1);
+    assert_eq!(notes(bench.pass(1)), ["note 1 sent 1"]);
     bench.unsent = all;
-    assert_eq!(broadcasts(bench.pass(1_000)), 0);
+    assert_eq!(notes(bench.pass(1_000)), [""; 0]);
     assert!(
         bench.timers.is_empty(),
         "a store that notes nothing is not asked for ever"
@@ -156,8 +157,8 @@ fn a_neighbour_that_leaves_at_once_leaves_the_posts_unsent() {
     assert_eq!(bench.tell(Input::Unsent(signed(&posts(1, 1)))), [""; 0]);
     bench.unsent = signed(&posts(1, 1));
     assert_eq!(
-        bench.tell(Input::NeighborUp(peer(2)))[0],
-        "broadcast event p0"
+        bench.tell(Input::NeighborUp(peer(2)))[..2],
+        ["note 1 sent 1", "broadcast event p0"]
     );
 }
 
