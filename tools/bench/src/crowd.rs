@@ -38,7 +38,7 @@ const SLOW: Duration = Duration::from_secs(8);
 const CROWD_TARGET: Duration = Duration::from_secs(60);
 
 /// How long anything may take before it counts as failed.
-const LIMIT: Duration = Duration::from_secs(180);
+pub(crate) const LIMIT: Duration = Duration::from_secs(180);
 
 /// Posts at an even rate to swarms of different sizes.
 pub(crate) async fn propagation(posts: usize) -> anyhow::Result<Report> {
@@ -55,7 +55,7 @@ pub(crate) async fn propagation(posts: usize) -> anyhow::Result<Report> {
 }
 
 /// Starts nodes that know the first one, all in the topic.
-async fn crowd(nodes: usize, topic: &TopicName) -> anyhow::Result<Vec<TestNode>> {
+pub(crate) async fn crowd(nodes: usize, topic: &TopicName) -> anyhow::Result<Vec<TestNode>> {
     let hub = TestNode::start(NodeOptions::default()).await?;
     hub.join(topic).await?;
     let through_hub = NodeOptions::with_manual(vec![hub.spec().await]);
@@ -71,15 +71,19 @@ async fn crowd(nodes: usize, topic: &TopicName) -> anyhow::Result<Vec<TestNode>>
     Ok(all)
 }
 
+/// Lets each node post, and waits until all have every post. They are then one swarm.
+pub(crate) async fn greet(nodes: &[TestNode], topic: &TopicName) -> anyhow::Result<()> {
+    for node in nodes {
+        node.post(topic, "here").await?;
+    }
+    whole(nodes, topic, nodes.len()).await
+}
+
 /// For each post when the last node had it.
 async fn last_receivers(nodes: usize, posts: usize) -> anyhow::Result<Trials> {
     let topic = fresh_topic();
     let nodes = crowd(nodes, &topic).await?;
-    // All are one swarm once each has what each posted.
-    for node in &nodes {
-        node.post(&topic, "here").await?;
-    }
-    whole(&nodes, &topic, nodes.len()).await?;
+    greet(&nodes, &topic).await?;
     let mut ticks = interval(PAUSE);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Burst);
     let mut posting: JoinSet<anyhow::Result<EventId>> = JoinSet::new();

@@ -58,7 +58,7 @@ fn value(n: usize) -> EntryValue<'static> {
     EntryValue::Text(format!("{n:<VALUE_BYTES$}").into())
 }
 
-async fn fill(client: &Client, topic: &TopicName, keys: usize) -> anyhow::Result<()> {
+pub(crate) async fn fill(client: &Client, topic: &TopicName, keys: usize) -> anyhow::Result<()> {
     for first in (0..keys).step_by(WRITES_MAX) {
         let some = first..keys.min(first + WRITES_MAX);
         let writes = some.map(|n| EntryWrite::new(key(n), Some(value(n))));

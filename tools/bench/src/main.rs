@@ -6,6 +6,7 @@
 //! target met that was not measured.
 
 mod archive;
+mod burst;
 mod crowd;
 mod delivery;
 mod entries;
@@ -62,6 +63,15 @@ enum Figure {
         /// To each swarm
         #[arg(long, default_value_t = 100)]
         posts: usize,
+    },
+    /// Many values at once, in a public and a private topic: when the last member has them
+    Burst {
+        #[arg(long, default_value_t = 3)]
+        trials: usize,
+        #[arg(long, default_value_t = 20)]
+        nodes: usize,
+        #[arg(long, default_value_t = 3_000)]
+        values: usize,
     },
     /// Fifty nodes join at once through one
     Hub {
@@ -186,6 +196,11 @@ async fn run(figure: Figure) -> anyhow::Result<bool> {
         Figure::Mdns { trials } => lan::mdns(trials).await?,
         Figure::Publish { trials } => delivery::publish(trials).await?,
         Figure::Propagation { posts } => crowd::propagation(posts).await?,
+        Figure::Burst {
+            trials,
+            nodes,
+            values,
+        } => burst::measure(trials, nodes, values).await?,
         Figure::Hub { trials } => crowd::hub(trials).await?,
         Figure::Idle { trials, seconds } => idle::measure(trials, seconds).await?,
         Figure::Growth(args) => return growth::measure(&args).await,
@@ -253,6 +268,11 @@ async fn all(quick: bool) -> anyhow::Result<bool> {
         },
         Figure::Propagation {
             posts: few(100, 20),
+        },
+        Figure::Burst {
+            trials: few(3, 1),
+            nodes: 20,
+            values: 3_000,
         },
         Figure::Hub { trials: few(30, 2) },
         Figure::Idle {

@@ -185,7 +185,7 @@ pub(crate) const SCENARIOS: &[Scenario] = &[
     },
     Scenario {
         name: "bystanders",
-        about: "healthy members talk while a member, her relay or a server fails, in sixteen stories",
+        about: "healthy members talk while a member, her relay or a server fails or is slow, in many stories",
         in_ci: false,
         run: |options| Box::pin(bystanders::bystanders(options)),
     },

@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, ensure};
 use kukuri_application::testing::deadline;
-use kukuri_harness::stats::{Check, Report, millis};
+use kukuri_harness::stats::{Check, Report};
 use tokio::time::sleep;
 
 use crate::Options;
@@ -58,12 +58,19 @@ enum Failure {
 /// A failure, and what Mika is sending to Oma at that moment.
 type Story = (&'static str, Failure, Option<Work>);
 
-const STORIES: [Story; 16] = [
+const STORIES: &[Story] = &[
     ("sleeps-in-burst", Failure::Sleeps, Some(Work::Burst)),
     ("sleeps-in-sync", Failure::Sleeps, Some(Work::Sync)),
     ("sleeps-in-file", Failure::Sleeps, Some(Work::File)),
     ("slow-in-burst", Failure::ReadsSlowly, Some(Work::Burst)),
     ("slow-in-sync", Failure::ReadsSlowly, Some(Work::Sync)),
+    ("slow-in-backlog", Failure::ReadsSlowly, Some(Work::Backlog)),
+    ("slow-in-stream", Failure::ReadsSlowly, Some(Work::Stream)),
+    (
+        "slow-among-writers",
+        Failure::ReadsSlowly,
+        Some(Work::Writers),
+    ),
     ("slow-in-file", Failure::ReadsSlowly, Some(Work::File)),
     ("vanishes-in-burst", Failure::Vanishes, Some(Work::Burst)),
     ("vanishes-in-sync", Failure::Vanishes, Some(Work::Sync)),
@@ -76,9 +83,6 @@ const STORIES: [Story; 16] = [
     ("names-are-silent", Failure::NamesAreSilent, None),
     ("dht-is-silent", Failure::DhtIsSilent, None),
 ];
-
-/// The posts that no guard can keep quick, as the README says. They must arrive, and their time is only reported.
-const LIMITS: [(&str, &str); 2] = [("slow-in-burst", "direct"), ("slow-in-burst", "relayed")];
 
 impl Failure {
     /// Whether Oma reaches the others only through relays.
@@ -101,8 +105,8 @@ impl Failure {
 /// Plays the story that `--story` names, or all.
 pub(super) async fn bystanders(options: Options) -> anyhow::Result<Report> {
     let is_chosen = |story: &Story| options.story.as_deref().is_none_or(|it| it == story.0);
-    let chosen: Vec<Story> = STORIES.into_iter().filter(is_chosen).collect();
-    let names = STORIES.map(|(name, ..)| name).join(", ");
+    let chosen: Vec<Story> = STORIES.iter().copied().filter(is_chosen).collect();
+    let names = Vec::from_iter(STORIES.iter().map(|(name, ..)| *name)).join(", ");
     ensure!(!chosen.is_empty(), "the stories are {names}");
     let mut report = Report::begin("Mika talks with Ken directly, and with Ren through a relay");
     for story in chosen {
@@ -125,8 +129,8 @@ async fn play(
 ) -> anyhow::Result<()> {
     let mut stage = Stage::start(failure, options.program.as_deref()).await?;
     // The work goes on while this is kept.
-    let _sending = match work {
-        Some(work) => stage.begin(work).await?,
+    let mut sending = match work {
+        Some(work) => Some(stage.begin(work).await?),
         None => None,
     };
     stage.fail(failure).await?;
@@ -141,12 +145,11 @@ async fn play(
         relayed = relayed.max(with_ren);
         sleep(PACE).await;
     }
+    if let Some(sending) = &mut sending {
+        sending.check()?;
+    }
     for (way, slowest) in [("direct", direct), ("relayed", relayed)] {
         let what = format!("{name}: the slowest {way} post");
-        if LIMITS.contains(&(name, way)) {
-            report.remark(format!("{what}: {} (a stated limit)", millis(slowest)));
-            continue;
-        }
         report.check(Check::time(&what, slowest, SLOWEST_TARGET));
         // With `--eventually` that time may be as long as the deadline, which is longer than a stall.
         let has_stalled = slowest > deadline() / 6;

@@ -1,5 +1,7 @@
 //! The four members with their topics and servers, and what can be done to them.
 
+mod values;
+
 use std::{
     fs,
     ops::ControlFlow,
@@ -18,7 +20,6 @@ use kukuri_harness::{
     program::Kukuri,
     script::Process,
 };
-use serde_json::json;
 use tokio::{process::Child, time::timeout};
 
 use super::Failure;
@@ -27,14 +28,11 @@ use crate::{
     net::{LateMachine, Machine, Net, Relay},
     scenarios::{find_limit, post_limit, up, versions::private::admit},
 };
+use values::Sending;
 
 /// The speed of Oma's line in Mbit/s. Even the usual one is slow enough to fail in the middle of some work.
 const USUAL_MBIT: f64 = 20.0;
 const SLOW_MBIT: f64 = 0.256;
-
-/// The values of a burst or a sync, and the size of each.
-const VALUES: usize = 1_000;
-const VALUE_BYTES: usize = 2_000;
 
 /// The file for Oma, and the one for the healthy members.
 const LARGE_FILE_BYTES: usize = 20_000_000;
@@ -46,10 +44,16 @@ const MIDDLE_BYTES: u64 = 200_000;
 /// What Mika sends to Oma.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Work {
-    /// Many values, by gossip.
+    /// Many values at once, in a public topic.
     Burst,
-    /// Many values that Oma has missed.
+    /// Many values that Oma has missed there.
     Sync,
+    /// Many values that Mika wrote in a private topic while nobody else was there.
+    Backlog,
+    /// Values at a steady pace, in a private topic.
+    Stream,
+    /// The values that several other members write at a steady pace.
+    Writers,
     /// A large file.
     File,
 }
@@ -72,7 +76,7 @@ pub(super) struct Stage {
     _dht_and_names: [Process; 2],
     omas_machine: LateMachine,
     mailbox_machine: Machine,
-    _machines: Vec<Machine>,
+    machines: Vec<Machine>,
     net: Net,
 }
 
@@ -137,7 +141,7 @@ impl Stage {
             _dht_and_names: dht_and_names,
             omas_machine,
             mailbox_machine,
-            _machines: machines,
+            machines,
             net,
         };
         stage.meet().await?;
@@ -186,44 +190,41 @@ impl Stage {
         Ok(())
     }
 
-    /// Begins the work, and waits until Oma is in the middle of it. Returns the command that is still at it.
-    pub(super) async fn begin(&mut self, work: Work) -> anyhow::Result<Option<Child>> {
+    /// Begins the work, and waits until Oma is in the middle of it.
+    pub(super) async fn begin(&mut self, work: Work) -> anyhow::Result<Sending> {
         let mut before = self.received_by_oma().await?;
-        let command = match work {
-            Work::Burst => Some(self.import()?),
+        let mut sending = Sending::default();
+        match work {
+            Work::Burst => sending.command = Some(self.import(&self.lobby)?),
             Work::Sync => {
-                self.oma.stop().await?;
-                ensure!(self.import()?.wait().await?.success(), "the import failed");
-                self.oma.up().await?;
+                self.import_without_oma(&self.lobby.clone()).await?;
                 before = 0;
-                None
             }
+            Work::Backlog => {
+                let diary = self.open_diary().await?;
+                self.import_without_oma(&diary).await?;
+                before = 0;
+            }
+            Work::Stream => sending = self.stream(self.open_diary().await?)?,
+            Work::Writers => sending = self.start_writers().await?,
             Work::File => {
                 let file = self.post_file(&self.lobby, LARGE_FILE_BYTES).await?;
                 self.wait_for_post_of(file, &self.oma, &self.lobby).await?;
                 let saved = self.oma.file("saved");
                 let get = ["file", "get", "lobby", "last", "--output", &saved];
-                Some(spawn(&self.oma, &get)?)
+                sending.command = Some(spawn(&self.oma, &get)?);
             }
-        };
+        }
         let is_in_the_middle = || async {
             let received = self.received_by_oma().await?;
             Ok((received >= before + MIDDLE_BYTES).then_some(()))
         };
         eventually(deadline(), is_in_the_middle).await?;
-        Ok(command)
+        Ok(sending)
     }
 
     async fn received_by_oma(&self) -> anyhow::Result<u64> {
         Ok(self.oma.client()?.status().await?.traffic.received_bytes)
-    }
-
-    fn import(&self) -> anyhow::Result<Child> {
-        let value = "x".repeat(VALUE_BYTES);
-        let line = |n| format!("{}\n", json!({"key": format!("k/{n}"), "value": value}));
-        let path = self.mika.file("values.jsonl");
-        fs::write(&path, (0..VALUES).map(line).collect::<String>())?;
-        spawn(&self.mika, &["kv", "import", "lobby", &path])
     }
 
     pub(super) async fn fail(&mut self, failure: Failure) -> anyhow::Result<()> {
