@@ -56,6 +56,19 @@ impl Slot {
         }
     }
 
+    /// The first slot of the window after this one.
+    pub fn in_next_window(self) -> Self {
+        Self {
+            window: self.window + 1,
+            number: 0,
+        }
+    }
+
+    /// When its window begins.
+    pub fn start(self) -> UnixMs {
+        UnixMs(self.window * WINDOW_MINUTES * 60_000)
+    }
+
     /// The slot that members use when this one is closed: its record has the greatest sequence
     /// number, so that none can follow. Everybody who knows the topic can close a slot.
     pub fn next(self) -> Option<Self> {
@@ -206,6 +219,16 @@ impl Directory {
         members.truncate(DIRECTORY_MEMBERS_MAX - 1);
         members.insert(0, Seen { peer: own, minute });
         Self { members }
+    }
+
+    /// Dates the only member of a record at the middle of the slot's window, unless it was seen later. It then counts as
+    /// recent for the whole window, also for a reader whose clock is half a window ahead.
+    #[must_use]
+    pub fn lasting_through(mut self, slot: Slot) -> Self {
+        if let [only] = self.members.as_mut_slice() {
+            only.minute = only.minute.max(slot.start().minute() + WINDOW_MINUTES / 2);
+        }
+        self
     }
 
     /// The record before it is sealed: version, body.

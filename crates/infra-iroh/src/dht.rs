@@ -14,6 +14,7 @@ pub(crate) mod bencode;
 mod calls;
 mod client;
 mod directory;
+mod lonely;
 mod put_queue;
 mod scope;
 mod slots;

@@ -467,13 +467,17 @@ async fn announce_and_read(
 
 /// Whom a search finds, by their seeds; the searcher has the seed 99.
 async fn found(dht: &PrivateDht, topic: &Arc<TopicKeys>, now: UnixMs) -> BTreeSet<PeerId> {
+    found_by(&DhtSource::new(tracker(dht, 99)), topic, now).await
+}
+
+async fn found_by(source: &DhtSource, topic: &Arc<TopicKeys>, now: UnixMs) -> BTreeSet<PeerId> {
     let query = Query {
         topic: Arc::clone(topic),
         now,
         timeout_ms: deadline_ms(),
         priority: Priority::foreground(),
     };
-    DhtSource::new(tracker(dht, 99))
+    source
         .find(query)
         .map(|found| found.expect("nodes answer").peer)
         .collect()
@@ -510,7 +514,7 @@ async fn a_member_that_publishes_finds_those_who_are_listed() {
     let [first, second] = [1, 2].map(|seed| DhtSource::new(tracker(&dht, seed)));
     assert!(announce_and_read(&first, &topic, AT).await.1.is_empty());
     assert_eq!(announce_and_read(&second, &topic, AT).await.1, ids([1]));
-    // Its entry is old by then, and it looks before it writes.
+    // By then it polls, sees the change, and looks before it writes.
     let later = UnixMs(AT.0 + 9 * 60_000);
     assert_eq!(announce_and_read(&first, &topic, later).await.1, ids([2]));
 }
@@ -657,31 +661,133 @@ async fn a_fast_clock_and_nonsense_lock_nobody_out() {
     assert_eq!(found(&dht, &topic, AT).await, ids([1]));
 }
 
+/// A member that uses relays, and whose clocks the test moves.
+struct Lonely {
+    client: DhtClient,
+    source: DhtSource,
+    topic: Arc<TopicKeys>,
+    now: UnixMs,
+}
+
+impl Lonely {
+    /// Lists the member, and lets its topic settle while somebody watches it.
+    async fn settled(dht: &PrivateDht, topic: Arc<TopicKeys>) -> Self {
+        let client = client(dht);
+        let policy = TrackerPolicy {
+            uses_relays: true,
+            ..TrackerPolicy::default()
+        };
+        let tracker =
+            SlotTracker::new(client.clone(), secret(1), policy, &CancellationToken::new());
+        let mut lonely = Self {
+            client,
+            source: DhtSource::new(tracker),
+            topic,
+            now: Slot::first(AT).start(),
+        };
+        lonely.announce().await;
+        lonely.pass(120).await;
+        lonely
+    }
+
+    /// The clock runs otherwise, because a paused one would skip the wait for every datagram.
+    async fn pass(&mut self, secs: u64) {
+        tokio::time::pause();
+        tokio::time::advance(Duration::from_secs(secs)).await;
+        tokio::time::resume();
+        self.now.0 += secs * 1_000;
+    }
+
+    async fn announce(&self) {
+        let announced = announce_by(&self.source, &self.topic, self.now).await;
+        assert_eq!(announced, Announced::Published);
+    }
+
+    async fn search(&self) -> BTreeSet<PeerId> {
+        found_by(&self.source, &self.topic, self.now).await
+    }
+
+    fn sent(&self) -> u64 {
+        self.client.status().sent.datagrams
+    }
+}
+
 #[tokio::test]
-async fn who_is_listed_alone_looks_again_when_the_entry_is_old() {
+async fn a_settled_topic_polls_one_node_and_is_listed_once_for_each_window() {
     let dht = like_the_public_one().await;
-    let topic = topic("alone");
-    let source = DhtSource::new(tracker(&dht, 1));
-    let at = |minutes: u64| UnixMs(AT.0 + minutes * 60_000);
-    announce_by(&source, &topic, at(0)).await;
-    announce_by(&source, &topic, at(1)).await;
-    // Nonsense takes the place of the record. If the member looks, it writes the record again.
-    let keys = directory::SlotKeys::derive(&topic.directory_key, Slot::first(AT));
+    let private = TopicKeys::of_invite(GroupId([1; 32]), &[2; 32]);
+    let mut lonely = Lonely::settled(&dht, Arc::new(private)).await;
+    let mut polled = 0;
+    let mut written_in = Vec::new();
+    for minute in 2..62 {
+        let before = lonely.sent();
+        assert_eq!(lonely.search().await, ids([1]));
+        let searched = lonely.sent();
+        polled += searched - before;
+        lonely.announce().await;
+        if lonely.sent() > searched {
+            written_in.push(minute);
+        }
+        lonely.pass(60).await;
+    }
+    assert_eq!(written_in, [14, 44]);
+    // Each search is one query, and every third one puts the record again. On a busy machine a few are repeated.
+    assert!((80..90).contains(&polled), "{polled}");
+    // The record of the third window lasts, also for a reader whose clock is a quarter of an hour ahead.
+    for minutes in [0, 27, 42] {
+        let now = UnixMs(lonely.now.0 + minutes * 60_000);
+        let mut searches = 0..32;
+        // Only three searches in four read the nearer neighbouring window.
+        while found(&dht, &lonely.topic, now).await != ids([1]) {
+            assert!(searches.next().is_some(), "after {minutes} minutes");
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_settled_topic_finds_a_newcomer_with_its_next_search() {
+    let dht = like_the_public_one().await;
+    let mut lonely = Lonely::settled(&dht, topic("newcomer")).await;
+    assert_eq!(lonely.search().await, ids([1]));
+    lonely.pass(8).await;
+    announce(&dht, &lonely.topic, 2, lonely.now).await;
+    assert_eq!(lonely.search().await, ids([1, 2]));
+}
+
+#[tokio::test]
+async fn a_settled_topic_finds_a_stock_program_within_a_round() {
+    let dht = like_the_public_one().await;
+    let mut lonely = Lonely::settled(&dht, topic("stock")).await;
+    lonely.search().await;
+    lonely.pass(150).await;
+    let keys = &lonely.topic;
+    let minute = lonely.now.minute() - 1;
+    let slot = SlotKeys::derive(keys.swarm, keys.tracker_secret.expose(), minute);
+    let record = encode_record(&slot, &secret(2), &[]).expect("sizes fit");
+    let id = TopicId::from_hash(&keys.swarm.0);
+    let key = signing_keypair(&id, minute);
+    let item = MutableItem::new(&key, &record, i64::MAX, Some(&salt(&id, minute)));
+    let stock = stranger(&dht).await;
+    stock.put_mutable(item, None).await.expect("stored");
+    assert_eq!(lonely.search().await, ids([1, 2]));
+}
+
+#[tokio::test]
+async fn a_lone_record_that_was_replaced_is_written_again() {
+    let dht = like_the_public_one().await;
+    let mut lonely = Lonely::settled(&dht, topic("alone")).await;
+    let keys = directory::SlotKeys::derive(&lonely.topic.directory_key, Slot::first(AT));
     let key = n0_mainline::SigningKey::from_bytes(keys.signing_seed());
     let other = stranger(&dht).await;
-    let seq = i64::try_from(at(2).0).expect("a time of this century");
+    let seq = i64::try_from(lonely.now.0).expect("a time of this century");
     let item = MutableItem::new(&key, b"nonsense", seq, None);
     other.put_mutable(item, None).await.expect("stored");
-    let is_listed = async || {
-        let public = key.verifying_key().to_bytes();
-        let item = other.get_mutable_most_recent(&public, None).await;
-        let item = item.expect("runs").expect("there is one");
-        keys.open(item.value()).is_ok()
-    };
-    announce_by(&source, &topic, at(7)).await;
-    assert!(!is_listed().await);
-    announce_by(&source, &topic, at(8)).await;
-    assert!(is_listed().await);
+    lonely.announce().await;
+    assert!(found(&dht, &lonely.topic, AT).await.is_empty());
+    // A member that never searches, as at an invite's rendezvous point, polls when it publishes.
+    lonely.pass(4 * 60).await;
+    lonely.announce().await;
+    assert_eq!(found(&dht, &lonely.topic, AT).await, ids([1]));
 }
 
 #[tokio::test]

@@ -342,6 +342,7 @@ fn tracker_policy(settings: &Settings) -> TrackerPolicy {
         },
         retries: wanted.retries,
         jitter_max: Duration::from_millis(wanted.jitter_ms),
+        uses_relays: settings.network.mode == NetworkMode::Internet,
     }
 }
 

@@ -19,7 +19,7 @@ use tokio::sync::Mutex;
 use crate::{
     flooder::Flood,
     link::{self, Line},
-    net::{Machine, Net},
+    net::{Machine, Net, Relay},
 };
 
 /// The median round trip to a node of the DHT. It is an assumption, like the share of silent nodes.
@@ -122,6 +122,10 @@ impl LargeNet {
         let hosts: Vec<_> = large_dht::bootstrap_addresses().zip(names).collect();
         machine.namespace.set_hosts(&hosts)?;
         Ok(machine)
+    }
+
+    pub(crate) async fn start_relay(&self) -> anyhow::Result<Relay> {
+        self.net.lock().await.start_relay().await
     }
 
     /// A machine whose puts the DHT discards. If a node on it meets a member, it has found that

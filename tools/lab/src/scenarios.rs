@@ -275,7 +275,7 @@ pub(crate) const SCENARIOS: &[Scenario] = &[
     },
     Scenario {
         name: "dht-idle",
-        about: "the same node's traffic while nobody looks, its restart, and what calls and founders add",
+        about: "the same node's traffic and hosts once it has settled, its restart, and what watching, calls and founders add",
         in_ci: false,
         run: |options| Box::pin(dht::alone::idle(options)),
     },
@@ -305,7 +305,7 @@ pub(crate) const SCENARIOS: &[Scenario] = &[
     },
     Scenario {
         name: "dht-liars",
-        about: "fifty newcomers and ten idle topics on a simulated DHT with liars in it",
+        about: "fifty newcomers and ten idle topics on a simulated DHT with liars and churn",
         in_ci: false,
         run: |options| Box::pin(dht::liars::liars(options)),
     },

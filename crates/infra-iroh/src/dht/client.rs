@@ -9,6 +9,7 @@ mod candidates;
 mod contact;
 mod krpc;
 mod lookup;
+mod poll;
 mod put;
 mod queue;
 mod round_trip;

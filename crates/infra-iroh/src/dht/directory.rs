@@ -5,7 +5,7 @@
 //! than that somebody who knows the topic wrote it. Members write to the same slots without talking
 //! to each other, so every write begins with a look and ends with one.
 
-use std::collections::{HashMap, HashSet, VecDeque};
+use std::collections::{HashSet, VecDeque};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
@@ -22,6 +22,7 @@ use tokio::time::{Instant, sleep};
 use tracing::debug;
 
 use super::client::{DhtError, Lookup, Overwrite, Width, put_timeout};
+use super::lonely::{LoneRecord, LoneRecords};
 use super::put_queue::Kind;
 use super::tracker::{PublishError, SlotTracker};
 
@@ -49,16 +50,7 @@ pub(super) struct Directories {
     tracker: SlotTracker,
     /// Ids of the topics in whose directory this member is being listed.
     enlisting: Arc<Mutex<HashSet<SwarmId>>>,
-    /// Entries of this member by the id of the topic, where the directory lists nobody else. A
-    /// newcomer adds itself to that record, so the entry stays until it is old.
-    alone: Arc<Mutex<HashMap<SwarmId, OwnEntry>>>,
-}
-
-/// Where and when this member is listed.
-#[derive(Debug, Clone, Copy)]
-struct OwnEntry {
-    slot: Slot,
-    minute: u64,
+    lone_records: Arc<Mutex<LoneRecords>>,
 }
 
 /// One topic among those in which this member is being listed.
@@ -178,7 +170,7 @@ impl Directories {
         Self {
             tracker,
             enlisting: Arc::default(),
-            alone: Arc::default(),
+            lone_records: Arc::default(),
         }
     }
 
@@ -190,27 +182,55 @@ impl Directories {
         }
     }
 
-    /// Whether this member was found to be the only one that is listed, and its entry holds.
-    pub(super) fn is_listed_alone(&self, topic: SwarmId, now: UnixMs) -> bool {
-        let alone = self.alone.lock().unwrap_or_else(PoisonError::into_inner);
-        let is_fresh = |entry: &OwnEntry| {
-            entry.slot == Slot::first(now) && entry.minute + RENEW_MINUTES > now.minute()
-        };
-        alone.get(&topic).is_some_and(is_fresh)
+    /// Whether the directory lists this member alone. Polls only if no search has done so lately.
+    pub(super) async fn is_listed_alone(&self, topic: SwarmId, now: UnixMs) -> bool {
+        let is_trusted = self
+            .lone_records()
+            .current(topic, now)
+            .is_some_and(|record| record.is_trusted(now));
+        is_trusted || self.poll(topic, now).await
     }
 
-    /// Records who is listed in the latest record beside this member.
-    fn record_alone(&self, topic: SwarmId, slot: Slot, latest: Option<&Directory>) {
-        let minute = match latest.map(|directory| directory.members.as_slice()) {
-            Some([only]) if only.peer == self.own() => Some(only.minute),
-            _ => None,
+    /// Asks one node whether the record that lists this member alone is still the latest. If it has changed or is
+    /// missing, the record is forgotten: searches look the slot up again, and the next announcement writes it anew.
+    pub(super) async fn poll(&self, topic: SwarmId, now: UnixMs) -> bool {
+        let Some(record) = self.lone_records().current(topic, now).cloned() else {
+            return false;
         };
-        let mut alone = self.alone.lock().unwrap_or_else(PoisonError::into_inner);
-        alone.retain(|_, entry| entry.slot.window >= slot.window);
-        match minute {
-            Some(minute) => alone.insert(topic, OwnEntry { slot, minute }),
-            None => alone.remove(&topic),
-        };
+        let republish = record.needs_republish(now);
+        let client = self.tracker.client();
+        let is_unchanged = client.poll(record.holder, &record.item, republish).await;
+        let mut records = self.lone_records();
+        if !is_unchanged {
+            records.remove(topic, Slot::first(now));
+        } else if republish && let Some(record) = records.current(topic, now) {
+            record.put_at = now;
+        }
+        is_unchanged
+    }
+
+    /// Lists this member in the next window's slot, if it is the topic's turn.
+    pub(super) async fn enlist_ahead(
+        &self,
+        topic: &TopicKeys,
+        now: UnixMs,
+        timeout: Duration,
+        read: impl Fn(PeerId) + Send,
+    ) -> Result<Listing, PublishError> {
+        if !self.lone_records().take_turn(topic.swarm, now) {
+            return Ok(Listing::NotNeeded);
+        }
+        // Nobody waits for this, so it goes the frugal way to the nearest nodes. The next look-up starts there.
+        let unhurried = self.with_priority(&Priority::background());
+        let slot = Slot::first(now).in_next_window();
+        let approach = unhurried.look(topic, slot, Width::Single, put_timeout(timeout));
+        approach.await?.values.into_replicas().await?;
+        unhurried.enlist(topic, slot, &[], now, timeout, read).await
+    }
+
+    fn lone_records(&self) -> MutexGuard<'_, LoneRecords> {
+        let records = self.lone_records.lock();
+        records.unwrap_or_else(PoisonError::into_inner)
     }
 
     fn enlisting(&self) -> MutexGuard<'_, HashSet<SwarmId>> {
@@ -218,7 +238,7 @@ impl Directories {
         topics.unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn own(&self) -> PeerId {
+    pub(super) fn own(&self) -> PeerId {
         PeerId(*self.tracker.own().as_bytes())
     }
 
@@ -265,12 +285,13 @@ impl Directories {
         })
     }
 
-    /// Sees to it that this member is listed, with `neighbours` as members that are there, and
+    /// Sees to it that this member is listed in `slot`, with `neighbours` as members that are there, and
     /// returns when a node has shown it. `read` takes everybody else who is listed, as soon as a node
     /// names them. `timeout` is for each step.
     pub(super) async fn enlist(
         &self,
         topic: &TopicKeys,
+        mut slot: Slot,
         neighbours: &[PeerId],
         now: UnixMs,
         timeout: Duration,
@@ -283,7 +304,7 @@ impl Directories {
         let own = self.own();
         let started = Instant::now();
         let mut since_minute = now.minute().saturating_sub(RENEW_MINUTES);
-        let mut slot = Slot::first(now);
+        let mut written: Option<MutableItem> = None;
         let mut outcome = PublishError::NotShown;
         let mut known = Vec::new();
         let mut reported = HashSet::new();
@@ -305,8 +326,18 @@ impl Directories {
             }
             // The last put stopped short of the nearest nodes, and this look has found them.
             let must_move = was_put_short && !look.values.has_timed_out() && puts < PUTS_MAX;
-            if found.lists(&own, since_minute) && !must_move {
-                self.record_alone(topic.swarm, slot, found.latest.as_ref());
+            let is_alone = neighbours.is_empty() && found.members.iter().all(|it| it.peer == own);
+            // A lone record is not renewed later, so it must lie on all of the nearest nodes now.
+            let must_spread = is_alone && puts == 0;
+            if found.lists(&own, since_minute) && !must_move && !must_spread {
+                let mut records = self.lone_records();
+                if let Some(item) = written.filter(|item| is_alone && found.seq == Some(item.seq()))
+                    && let Some(holder) = look.values.holder_of(item.seq())
+                {
+                    records.insert(topic.swarm, slot, LoneRecord::new(item, holder, now));
+                } else {
+                    records.remove(topic.swarm, slot);
+                }
                 return Ok(Listing::Shown);
             }
             // The members who wrote over our record are listed, and we have read them.
@@ -329,9 +360,14 @@ impl Directories {
             }
             // Those whose records were surpassed since the last round stay, too.
             known.append(&mut found.members);
-            let merged = Directory::merge(known.iter().copied(), own, neighbours, now);
+            let merged = Directory::merge(
+                known.iter().copied(),
+                own,
+                neighbours,
+                now.max(slot.start()),
+            );
             since_minute = now.minute();
-            let item = look.keyed.item(&merged, seq);
+            let item = look.keyed.item(&merged.lasting_through(slot), seq);
             let stored = match look.values.into_replicas().await {
                 Ok(replicas) => {
                     was_put_short = !replicas.are_nearest;
@@ -342,6 +378,7 @@ impl Directories {
                 Err(error) => Err(error),
             };
             puts += 1;
+            written = Some(item);
             match stored {
                 Ok(()) => outcome = PublishError::NotShown,
                 Err(error @ (DhtError::Closed | DhtError::NotReady(_) | DhtError::NoNodes)) => {

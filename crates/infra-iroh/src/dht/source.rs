@@ -19,15 +19,15 @@ use tokio::time::Instant;
 use tracing::debug;
 
 use super::calls;
-use super::client::{DhtError, Width};
+use super::client::{DhtError, Width, put_timeout};
 use super::directory::{Directories, Listing};
 use super::put_queue::PutQueueError;
-use super::scope::{Load, Scopes};
+use super::scope::{Load, Scope, Scopes};
 use super::slots::SlotRecord;
 use super::tracker::{PublishError, Shown, SlotTracker};
 
 /// Finds members by the directory of the topic and by the slots of the minutes, and puts our record
-/// into both. A topic in the background, or a busy node, mostly uses the directory alone.
+/// into both. A settled topic, or a busy node, mostly uses the directory alone.
 #[derive(Debug, Clone)]
 pub struct DhtSource {
     tracker: SlotTracker,
@@ -39,10 +39,11 @@ impl DhtSource {
     /// Makes the source; all topics share it.
     #[must_use]
     pub fn new(tracker: SlotTracker) -> Self {
+        let scopes = Scopes::new(tracker.uses_relays(), Instant::now());
         Self {
             directories: Directories::new(tracker.clone()),
             tracker,
-            scopes: Arc::new(Mutex::new(Scopes::new(Instant::now()))),
+            scopes: Arc::new(Mutex::new(scopes)),
         }
     }
 
@@ -65,6 +66,36 @@ impl DhtSource {
         let load = self.load(&announcement.priority);
         self.scopes()
             .writes_minute_slot(&announcement.topic, load, Instant::now())
+    }
+
+    /// The members in the directory. If a poll shows that it still lists this node alone, nothing is looked up.
+    fn members(
+        &self,
+        query: &Query,
+        scope: &Scope,
+        load: Load,
+    ) -> impl Stream<Item = Result<Candidate, DhtError>> + Send + 'static {
+        let [current, neighbouring] = Directories::slots(query.now);
+        let width = match load {
+            Load::Foreground => Width::Full,
+            Load::Background | Load::Busy => Width::Narrow,
+        };
+        let mut slots = vec![self.directory(query, current, width).boxed()];
+        if scope.neighbouring_window {
+            slots.push(self.directory(query, neighbouring, Width::Narrow).boxed());
+        }
+        let directories = self.directories.clone();
+        let may_poll = !scope.is_eager;
+        let swarm = query.topic.swarm;
+        let now = query.now;
+        let chosen = async move {
+            if may_poll && directories.poll(swarm, now).await {
+                iter([Ok(listed(directories.own()))]).boxed()
+            } else {
+                select_all(slots).boxed()
+            }
+        };
+        once(chosen).flatten()
     }
 
     /// The members in one slot of the directory.
@@ -119,11 +150,17 @@ impl DhtSource {
     fn slot(
         &self,
         query: &Query,
+        scope: &Scope,
         unix_minute: u64,
     ) -> impl Stream<Item = Result<Candidate, DhtError>> + Send + 'static {
-        let tracker = self.tracker.with_priority(&query.priority);
+        let mut tracker = self.tracker.with_priority(&query.priority);
         let topic = query.topic.clone();
-        let timeout = Duration::from_millis(query.timeout_ms);
+        let mut timeout = Duration::from_millis(query.timeout_ms);
+        if !scope.is_eager {
+            tracker = tracker.frugal();
+            // It waits for each silent node in turn.
+            timeout = put_timeout(timeout);
+        }
         let opened = async move {
             let secret = topic.tracker_secret.expose();
             match tracker
@@ -134,14 +171,7 @@ impl DhtSource {
                 Err(error) => once(async { Err(error) }).boxed(),
             }
         };
-        let source = self.clone();
-        let swarm = query.topic.swarm;
-        let own = PeerId(*self.tracker.own().as_bytes());
-        once(opened).flatten().inspect(move |found| {
-            if found.as_ref().is_ok_and(|found| found.peer != own) {
-                source.scopes().on_minute_record(swarm, Instant::now());
-            }
-        })
+        once(opened).flatten()
     }
 }
 
@@ -171,18 +201,10 @@ impl PeerSource for DhtSource {
     fn find(&self, query: Query) -> CandidateStream {
         let load = self.load(&query.priority);
         let scope = self.scopes().for_search(&query.topic, load, Instant::now());
-        let [current, neighbouring] = Directories::slots(query.now);
-        let width = match load {
-            Load::Foreground => Width::Full,
-            Load::Background | Load::Busy => Width::Narrow,
-        };
-        let mut slots = vec![self.directory(&query, current, width).boxed()];
-        if scope.neighbouring_window {
-            slots.push(self.directory(&query, neighbouring, Width::Narrow).boxed());
-        }
+        let mut slots = vec![self.members(&query, &scope, load).boxed()];
         for offset in scope.minutes {
             let minute = query.now.minute().saturating_add_signed(*offset);
-            slots.push(self.slot(&query, minute).boxed());
+            slots.push(self.slot(&query, &scope, minute).boxed());
         }
         let merged = select_all(slots);
         // Lookups that fail fail alike: the first error stands for all, but only once every
@@ -208,18 +230,7 @@ impl PeerSource for DhtSource {
         let timeout = Duration::from_millis(announcement.timeout_ms);
         let topic = &announcement.topic;
         let neighbours = &announcement.neighbours;
-        let is_alone = self
-            .directories
-            .is_listed_alone(topic.swarm, announcement.now);
-        if is_alone && neighbours.is_empty() {
-            // With nobody beside us, there is nobody whose record could hide ours.
-            if self.writes_minute_slot(&announcement)
-                && let Err(error) = self.publish_minute(&announcement).await
-            {
-                debug!(%error, "no record in the slot of the minute");
-            }
-            return Ok(Announced::Published);
-        }
+        let now = announcement.now;
         let read = |peer| {
             // Who does not fit in is found by the next look.
             let _ = announcement
@@ -227,7 +238,20 @@ impl PeerSource for DhtSource {
                 .try_send((SourceKind::Dht, listed(peer)));
         };
         let directories = self.directories.with_priority(&announcement.priority);
-        let listing = directories.enlist(topic, neighbours, announcement.now, timeout, read);
+        if neighbours.is_empty() && directories.is_listed_alone(topic.swarm, now).await {
+            // With nobody beside us, there is nobody whose record could hide ours.
+            if self.writes_minute_slot(&announcement)
+                && let Err(error) = self.publish_minute(&announcement).await
+            {
+                debug!(%error, "no record in the slot of the minute");
+            }
+            if let Err(error) = directories.enlist_ahead(topic, now, timeout, read).await {
+                // The node lists itself when that window has begun.
+                debug!(%error, "not listed for the next window");
+            }
+            return Ok(Announced::Published);
+        }
+        let listing = directories.enlist(topic, Slot::first(now), neighbours, now, timeout, read);
         if !self.writes_minute_slot(&announcement) {
             return match listing.await {
                 Ok(Listing::Shown) => Ok(Announced::Published),

@@ -37,6 +37,8 @@ pub struct TrackerPolicy {
     pub retries: u32,
     /// Before each further attempt a random wait up to this (`discovery.dht.jitter_ms`).
     pub jitter_max: Duration,
+    /// Whether this endpoint can dial through a relay. If not, its settled topics keep publishing for stock programs.
+    pub uses_relays: bool,
 }
 
 impl Default for TrackerPolicy {
@@ -45,6 +47,7 @@ impl Default for TrackerPolicy {
             rate: PutRate::default(),
             retries: 3,
             jitter_max: Duration::from_millis(500),
+            uses_relays: false,
         }
     }
 }
@@ -104,6 +107,8 @@ pub struct SlotTracker {
     queue: Arc<PutQueue>,
     counters: Arc<Counters>,
     priority: Priority,
+    /// The width of the look-ups that read a minute's slot.
+    read_width: Width,
 }
 
 /// Whose record DHT nodes show in the slot of a minute.
@@ -133,6 +138,7 @@ impl SlotTracker {
             policy: Arc::new(policy),
             counters: Arc::default(),
             priority: Priority::foreground(),
+            read_width: Width::Narrow,
         }
     }
 
@@ -143,6 +149,19 @@ impl SlotTracker {
             priority: priority.clone(),
             ..self.clone()
         }
+    }
+
+    /// A handle that reads a minute's slot with the fewest queries. It finds the records of stock programs, which lie on
+    /// twenty nodes, and may miss those of kukuri.
+    pub(super) fn frugal(self) -> Self {
+        Self {
+            read_width: Width::Single,
+            ..self
+        }
+    }
+
+    pub(super) fn uses_relays(&self) -> bool {
+        self.policy.uses_relays
     }
 
     /// The client that it uses.
@@ -182,7 +201,7 @@ impl SlotTracker {
             .look(
                 &keys.public_key(),
                 Some(keys.salt()),
-                Width::Narrow,
+                self.read_width,
                 timeout,
             )
             .await?;

@@ -40,7 +40,8 @@ const VERSION: &[u8] = b"LT\x02\x00";
 /// The state of all nodes.
 pub(super) struct Nodes {
     population: Population,
-    items: HashMap<(Node, Id), Item>,
+    /// By node, its session and the target.
+    items: HashMap<(Node, u32, Id), Item>,
     rates: HashMap<(Node, Ipv4Addr), Rate>,
     token_key: RandomState,
     /// Clients whose puts the nodes acknowledge and discard.
@@ -76,6 +77,7 @@ struct Rate {
 #[derive(Clone, Copy)]
 struct Inquiry {
     node: Node,
+    session: u32,
     client: SocketAddrV4,
     now_ms: u64,
 }
@@ -111,13 +113,15 @@ impl Nodes {
         datagram: &[u8],
         now_ms: u64,
     ) -> Option<Vec<u8>> {
-        let is_silent = node.is_silent(self.population);
+        let session = node.session(now_ms, self.population);
+        let is_silent = node.is_silent_in(session, self.population);
         let count = (!is_silent).then(|| self.count(node, *client.ip(), now_ms));
         let is_heard = count.is_some_and(|count| count < BAN_DATAGRAMS);
         let query = is_heard.then(|| Dict::decode(datagram)).flatten();
         let is_put = query.as_ref().and_then(|query| query.bytes("q")) == Some(b"put");
         let call = Inquiry {
             node,
+            session,
             client,
             now_ms,
         };
@@ -209,7 +213,7 @@ impl Nodes {
             b"get_peers" => result.with_bytes("token", &token),
             b"get" => {
                 let result = result.with_bytes("token", &token);
-                match self.items.get(&(call.node, target)) {
+                match self.items.get(&(call.node, call.session, target)) {
                     Some(item) => item.add_to(result, args.int("seq")),
                     None => result,
                 }
@@ -240,7 +244,7 @@ impl Nodes {
         }
         if let Some(signed) = &signed {
             signed.verify(salt, &encoded)?;
-            let stored = self.items.get(&(call.node, target));
+            let stored = self.items.get(&(call.node, call.session, target));
             if let Some(stored) = stored.and_then(|item| item.signed.as_ref()) {
                 if args.int("cas").is_some_and(|cas| cas != stored.seq) {
                     return Err(Refusal(301, "CAS mismatch"));
@@ -256,7 +260,7 @@ impl Nodes {
         }
         if !self.hidden.contains(call.client.ip()) {
             let item = Item { value, signed };
-            self.items.insert((call.node, target), item);
+            self.items.insert((call.node, call.session, target), item);
         }
         Ok(())
     }

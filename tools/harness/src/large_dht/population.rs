@@ -13,6 +13,8 @@ pub struct Population {
     pub(super) liars: u64,
     /// Fake neighbours among the entries that the nodes near a target name.
     pub(super) fake_entries: u64,
+    /// Nodes that start anew every half hour. Each time they lose their items, and may turn silent or begin to answer.
+    pub(super) churning: u64,
 }
 
 impl Population {
@@ -23,6 +25,7 @@ impl Population {
         insecure: 0,
         liars: 0,
         fake_entries: 0,
+        churning: 0,
     };
 
     /// Every kind of node that the public DHT is known to have.
@@ -32,5 +35,6 @@ impl Population {
         insecure: 50,
         liars: 2,
         fake_entries: 25,
+        churning: 50,
     };
 }

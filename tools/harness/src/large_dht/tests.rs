@@ -17,7 +17,7 @@ use super::{
     krpc::{Dict, compact, encode},
     nodes::Nodes,
     ranges,
-    topology::{Id, K, Node},
+    topology::{Id, K, Node, SESSION_MS},
 };
 
 const CLIENT: SocketAddrV4 = SocketAddrV4::new(Ipv4Addr::new(198, 18, 2, 2), 4_000);
@@ -235,6 +235,43 @@ fn a_node_without_bep44_answers_only_the_older_queries() {
 }
 
 #[test]
+fn a_churning_node_loses_its_items_and_is_silent_at_times() {
+    let population = Population::WITH_LIARS;
+    let mut all = (0..).map(|rank| Node::closest_to(&[0; 20], rank));
+    let stores = |node: &Node| !node.ignores_bep44(population) && !node.is_silent(population);
+    let node = all.find(|node| node.churns(population) && stores(node));
+    let mut session = Session {
+        nodes: Nodes::new(population),
+        node: node.expect("one in five"),
+        ..Session::new()
+    };
+    let item = MutableItem::new(&SigningKey::from_bytes(&[1; 32]), b"x", 1, None);
+    assert_eq!(session.put(&item), Ok(()));
+    assert!(session.get(&item).get("v").is_some());
+    let mut answered = 0;
+    for _ in 0..100 {
+        session.now_ms += SESSION_MS;
+        if session.ping() {
+            answered += 1;
+            assert_eq!(session.get(&item).get("v"), None);
+        }
+    }
+    assert!((40..70).contains(&answered), "{answered}");
+}
+
+#[test]
+fn hosts_are_counted_in_the_busiest_five_minutes() {
+    let mut nodes = Nodes::new(Population::HONEST);
+    let ping = query("ping", Dict::default());
+    for (rank, minute) in [(0, 0), (1, 4), (2, 5), (3, 8), (1, 8), (4, 14)] {
+        let node = Node::closest_to(&[0; 20], rank);
+        nodes.receive(node, CLIENT, &ping, minute * MINUTE_MS);
+    }
+    let traffic = nodes.traffic(*CLIENT.ip(), &(0..u64::MAX), None);
+    assert_eq!((traffic.hosts, traffic.hosts_in_five_minutes), (5, 3));
+}
+
+#[test]
 fn clients_accept_every_id_for_its_address() {
     for node in (0..1_000).map(|rank| Node::closest_to(&[9; 20], rank * 4_001)) {
         assert_eq!(Node::at(node.address()), Some(node));
@@ -398,6 +435,7 @@ fn traffic_counts_headers_and_silent_hosts_within_the_span() {
         responses: 1,
         bytes: 3 * ping.len() + pong.len() + 4 * 28,
         hosts: 2,
+        hosts_in_five_minutes: 2,
         ..Traffic::default()
     };
     assert_eq!(nodes.traffic(*CLIENT.ip(), &(1..4), None), expected);

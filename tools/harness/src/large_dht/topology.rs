@@ -24,6 +24,9 @@ const POLLUTED: u32 = 1_024;
 /// The fake neighbours of one target.
 const FAKES: u64 = 32;
 
+/// How long a churning node runs.
+pub(super) const SESSION_MS: u64 = 30 * 60_000;
+
 /// Standard deviation of the logarithm of the round-trip time.
 const ROUND_TRIP_SIGMA: f64 = 0.5;
 
@@ -48,13 +51,15 @@ enum Stream {
     Liar,
     Pollution,
     MadeUp,
+    Churn,
 }
 
 /// Addresses of responsive nodes, for the bootstrap names.
 pub fn bootstrap_addresses() -> impl Iterator<Item = Ipv4Addr> {
     let nodes = (0..1 << BITS).map(|n: u32| Node(n.reverse_bits() >> (32 - BITS)));
     let worst = Population::WITH_LIARS;
-    let behaves = move |node: &Node| !node.is_silent(worst) && !node.is_liar(worst);
+    let behaves =
+        move |node: &Node| !node.is_silent(worst) && !node.is_liar(worst) && !node.churns(worst);
     nodes.filter(behaves).map(Node::address)
 }
 
@@ -91,8 +96,25 @@ impl Node {
         id
     }
 
+    /// Whether it is silent in its first session, and so for ever unless it churns.
     pub(super) fn is_silent(self, population: Population) -> bool {
-        self.random(Stream::Silence, 0) % 100 < population.silent
+        self.is_silent_in(0, population)
+    }
+
+    pub(super) fn is_silent_in(self, session: u32, population: Population) -> bool {
+        self.random(Stream::Silence, session) % 100 < population.silent
+    }
+
+    pub(super) fn churns(self, population: Population) -> bool {
+        self.random(Stream::Churn, 0) % 100 < population.churning
+    }
+
+    /// How often it has started anew.
+    pub(super) fn session(self, now_ms: u64, population: Population) -> u32 {
+        if !self.churns(population) {
+            return 0;
+        }
+        ((now_ms + self.phase_ms(SESSION_MS)) / SESSION_MS) as u32
     }
 
     pub(super) fn ignores_bep44(self, population: Population) -> bool {
@@ -142,7 +164,7 @@ impl Node {
             .to_be_bytes();
         let mut hosts =
             (0..1 << BITS).map(|step: u32| Self((random as u32 ^ step) & ((1 << BITS) - 1)));
-        let silent = hosts.find(|host| host.is_silent(population));
+        let silent = hosts.find(|host| host.is_silent(population) && !host.churns(population));
         (id, silent.expect("many are silent").address())
     }
 

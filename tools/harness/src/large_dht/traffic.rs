@@ -14,6 +14,9 @@ use super::topology::Node;
 /// The IPv4 and UDP headers of a datagram.
 const HEADER_BYTES: usize = 28;
 
+/// How long a home router is assumed to remember a host.
+const REMEMBERED_MS: u64 = 5 * 60_000;
+
 /// The traffic of one client address. A response counts at the time of its query.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Traffic {
@@ -27,6 +30,8 @@ pub struct Traffic {
     pub bytes: usize,
     /// Distinct nodes that the client sent to, silent ones included.
     pub hosts: usize,
+    /// The most distinct nodes in any five minutes.
+    pub hosts_in_five_minutes: usize,
     /// How often a node banned the client.
     pub bans: usize,
     /// Datagrams to a private address that a node named. They count in no other field.
@@ -46,8 +51,13 @@ impl fmt::Display for Traffic {
         let kilobytes = self.bytes / 1_000;
         write!(
             f,
-            "{} queries ({} puts), {} responses, {kilobytes} kB, {} hosts, {} bans",
-            self.queries, self.puts, self.responses, self.hosts, self.bans
+            "{} queries ({} puts), {} responses, {kilobytes} kB, {} hosts ({} in five minutes), {} bans",
+            self.queries,
+            self.puts,
+            self.responses,
+            self.hosts,
+            self.hosts_in_five_minutes,
+            self.bans
         )
     }
 }
@@ -88,6 +98,7 @@ impl TrafficLog {
     ) -> Traffic {
         let mut traffic = Traffic::default();
         let mut hosts = HashSet::new();
+        let mut recent = HashMap::new();
         let exchanges = self.exchanges.get(&client).into_iter().flatten();
         let counts = |exchange: &&Exchange| {
             let is_about =
@@ -96,6 +107,9 @@ impl TrafficLog {
         };
         for exchange in exchanges.filter(counts) {
             hosts.insert(exchange.node);
+            recent.retain(|_, at_ms| *at_ms + REMEMBERED_MS > exchange.at_ms);
+            recent.insert(exchange.node, exchange.at_ms);
+            traffic.hosts_in_five_minutes = traffic.hosts_in_five_minutes.max(recent.len());
             traffic.queries += 1;
             traffic.puts += usize::from(exchange.is_put);
             traffic.bans += usize::from(exchange.caused_ban);

@@ -68,6 +68,12 @@ impl Candidate {
         }
     }
 
+    /// The binary logarithm of the first 64 bits of its distance.
+    fn log_distance(&self) -> f64 {
+        let head = self.distance.as_bytes().first_chunk();
+        (u64::from_be_bytes(*head.expect("an id has 20 bytes")) as f64).log2()
+    }
+
     fn may_answer(&self) -> bool {
         !matches!(self.status, Status::Stalled | Status::Unusable)
     }
@@ -80,6 +86,8 @@ pub(super) struct Candidates {
     width: usize,
     list: Vec<Candidate>,
     queries: usize,
+    /// If set, the look-up ends with the first answer from within this radius.
+    pub(super) near_enough: Option<f64>,
 }
 
 impl Candidates {
@@ -90,6 +98,7 @@ impl Candidates {
             width,
             list: Vec::new(),
             queries: 0,
+            near_enough: None,
         };
         for seed in seeds {
             let status = if seed.silences == 0 || seed.silences % RETRY_ONCE_IN == 1 {
@@ -104,6 +113,9 @@ impl Candidates {
 
     /// The nodes to ask now, so that at most `parallelism` replies are awaited.
     pub(super) fn next_to_ask(&self, parallelism: usize) -> Vec<SocketAddrV4> {
+        if self.is_near_enough() {
+            return Vec::new();
+        }
         let mut free = parallelism.saturating_sub(self.awaited().count());
         let mut next = Vec::new();
         for candidate in self.window() {
@@ -165,8 +177,11 @@ impl Candidates {
         })
     }
 
-    /// Whether the `width` nearest nodes that are not silent have all answered.
+    /// Whether the `width` nearest nodes that are not silent have all answered, or one that is near enough.
     pub(super) fn has_converged(&self) -> bool {
+        if self.is_near_enough() {
+            return true;
+        }
         let mut answered = 0;
         for candidate in self.window() {
             match candidate.status {
@@ -175,6 +190,21 @@ impl Candidates {
             }
         }
         answered >= self.width
+    }
+
+    /// The logarithm of the distance within which the `width` nearest nodes lie, once they have answered.
+    pub(super) fn radius(&self) -> Option<f64> {
+        let farthest = self.window().nth(self.width - 1)?;
+        self.has_converged().then(|| farthest.log_distance())
+    }
+
+    /// The nearest node that holds this sequence number. Nodes with secure ids come first, because others can choose
+    /// to be the nearest.
+    pub(super) fn holder_of(&self, seq: i64) -> Option<SocketAddrV4> {
+        let holders = self.nearest_of(|known| known.replica().is_some());
+        let holders = holders.filter(|known| known.replica().is_some_and(|it| it.seq == Some(seq)));
+        let best = holders.min_by_key(|known| !known.contact.is_secure)?;
+        Some(best.contact.address)
     }
 
     /// Whether the nearest node that is not silent has answered, so that an item would have shown.
@@ -202,6 +232,13 @@ impl Candidates {
                 .saturating_add(u32::from(!known.may_answer())),
         });
         seeds.collect()
+    }
+
+    fn is_near_enough(&self) -> bool {
+        self.near_enough.is_some_and(|radius| {
+            let nearest = self.list.iter().find(|known| known.replica().is_some());
+            nearest.is_some_and(|known| known.log_distance() <= radius)
+        })
     }
 
     /// The nodes that the look-up has to hear from.
@@ -274,9 +311,15 @@ mod tests {
     /// silent. Returns the state and the nodes that were asked.
     fn run(
         seeds: Vec<Seed>,
+        network: impl FnMut(Contact) -> Option<Vec<Contact>>,
+    ) -> (Candidates, Vec<Contact>) {
+        finish(Candidates::new(contact(0).id, 4, seeds), network)
+    }
+
+    fn finish(
+        mut candidates: Candidates,
         mut network: impl FnMut(Contact) -> Option<Vec<Contact>>,
     ) -> (Candidates, Vec<Contact>) {
-        let mut candidates = Candidates::new(contact(0).id, 4, seeds);
         let mut asked = Vec::new();
         loop {
             let round = candidates.next_to_ask(2);
@@ -318,6 +361,23 @@ mod tests {
             replicas(&candidates),
             [1, 3, 4, 5].map(|n| contact(n).address)
         );
+    }
+
+    #[test]
+    fn a_single_lookup_stops_at_the_first_node_that_a_put_would_reach() {
+        let (wide, _) = run(seeds((900..916).map(contact)), with_silent_second);
+        let mut single = Candidates::new(contact(0).id, 1, seeds((900..916).map(contact)));
+        single.near_enough = wide.radius();
+        let (single, asked) = finish(single, |node| {
+            let named = match node {
+                _ if node == contact(900) => [6, 7],
+                _ if node == contact(6) => [2, 5],
+                _ => [1, 3],
+            };
+            (node != contact(2)).then(|| named.map(contact).to_vec())
+        });
+        assert!(single.has_converged());
+        assert_eq!(asked, [900, 6, 2, 5].map(contact));
     }
 
     #[test]

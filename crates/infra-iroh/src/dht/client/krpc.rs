@@ -30,7 +30,11 @@ pub(super) type TransactionId = [u8; 4];
 #[derive(Debug, Clone)]
 pub(super) enum Query {
     FindNode(Id),
-    Get(Id),
+    Get {
+        target: Id,
+        /// The sequence number of the item that the sender has. The node then sends only a newer one.
+        seq: Option<i64>,
+    },
     Put {
         item: MutableItem,
         token: Vec<u8>,
@@ -44,13 +48,18 @@ impl Query {
     pub(super) fn encode(&self, sender: &Id, transaction: TransactionId) -> Vec<u8> {
         let mut out = Encoder(b"d1:ad".to_vec());
         let method = match self {
-            Self::FindNode(target) | Self::Get(target) => {
+            Self::FindNode(target) => {
                 out.string("id", sender.as_bytes());
                 out.string("target", target.as_bytes());
-                match self {
-                    Self::FindNode(_) => "find_node",
-                    _ => "get",
+                "find_node"
+            }
+            Self::Get { target, seq } => {
+                out.string("id", sender.as_bytes());
+                if let Some(seq) = seq {
+                    out.integer("seq", *seq);
                 }
+                out.string("target", target.as_bytes());
+                "get"
             }
             Self::Put { item, token, cas } => {
                 if let Some(cas) = cas {
@@ -112,6 +121,8 @@ pub(super) struct Response {
     pub(super) nodes: Vec<Contact>,
     /// Allows a put. A node without one stores nothing.
     pub(super) token: Option<Vec<u8>>,
+    /// The sequence number that the node says it holds, also if it leaves the item out.
+    pub(super) seq: Option<i64>,
     pub(super) item: Option<UnverifiedItem>,
 }
 
@@ -183,6 +194,7 @@ fn decode_response(response: &[u8], sender: Ipv4Addr) -> Option<Response> {
         id: array_of::<20>(response, b"id")?.into(),
         nodes: nodes.collect(),
         token: token.map(<[u8]>::to_vec),
+        seq: integer_of(response, b"seq"),
         item: decode_item(response),
     })
 }
@@ -206,7 +218,7 @@ fn decode_node(compact: &[u8; COMPACT_NODE_BYTES]) -> Option<Contact> {
 fn decode_item(response: &[u8]) -> Option<UnverifiedItem> {
     Some(UnverifiedItem {
         value: string_of(response, b"v")?.to_vec(),
-        seq: integer(entry(response, b"seq")?)?.0,
+        seq: integer_of(response, b"seq")?,
         signature: array_of(response, b"sig")?,
     })
 }
@@ -225,6 +237,10 @@ fn decode_error(error: &[u8]) -> Option<NodeError> {
 
 fn string_of<'a>(dictionary: &'a [u8], key: &[u8]) -> Option<&'a [u8]> {
     string(entry(dictionary, key)?).map(|(value, _)| value)
+}
+
+fn integer_of(dictionary: &[u8], key: &[u8]) -> Option<i64> {
+    integer(entry(dictionary, key)?).map(|(value, _)| value)
 }
 
 fn array_of<const N: usize>(dictionary: &[u8], key: &[u8]) -> Option<[u8; N]> {
@@ -260,8 +276,12 @@ mod tests {
 
     #[test]
     fn a_query_says_that_the_sender_is_read_only() {
-        let query = Query::Get([b'T'; 20].into()).encode(&(*ID).into(), *b"aaaa");
-        let expected = "d1:ad2:id20:abcdefghij01234567896:target20:TTTTTTTTTTTTTTTTTTTTe\
+        let query = Query::Get {
+            target: [b'T'; 20].into(),
+            seq: Some(7),
+        };
+        let query = query.encode(&(*ID).into(), *b"aaaa");
+        let expected = "d1:ad2:id20:abcdefghij01234567893:seqi7e6:target20:TTTTTTTTTTTTTTTTTTTTe\
                         1:q3:get2:roi1e1:t4:aaaa1:y1:qe";
         assert_eq!(String::from_utf8_lossy(&query), expected);
     }

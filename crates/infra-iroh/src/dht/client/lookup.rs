@@ -36,6 +36,9 @@ pub(crate) fn put_timeout(timeout: Duration) -> Duration {
 /// How many of the nearest nodes a look-up asks, and a put writes to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Width {
+    /// One, of those that a put of full width would reach. It asks one node at a time, which is slow and takes the
+    /// fewest queries.
+    Single = 1,
     /// Four: enough to read any item, and to keep one for minutes.
     Narrow = 4,
     /// Eight, as BEP 5 has it: for items that must last, and to find one sooner.
@@ -94,7 +97,12 @@ impl DhtClient {
         let slot = self.shared.queue.acquire(target, &options.priority).await;
         let deadline = Instant::now() + options.timeout;
         let connection = self.connected(deadline).await?;
-        let seeds = self.shared.state.lock().table.seeds(&target);
+        let mut state = self.shared.state.lock();
+        let seeds = state.table.seeds(&target);
+        let mut candidates = Candidates::new(target, options.width as usize, seeds);
+        if options.width == Width::Single {
+            candidates.near_enough = state.put_radius;
+        }
         Ok(Lookup {
             client: self.clone(),
             connection,
@@ -102,7 +110,7 @@ impl DhtClient {
             key: *key,
             salt: salt.map(<[u8]>::to_vec),
             target,
-            candidates: Candidates::new(target, options.width as usize, seeds),
+            candidates,
             options,
             requests: FuturesUnordered::new(),
             items: Vec::new(),
@@ -160,6 +168,11 @@ impl Lookup {
         (is_on_the_way && self.items.is_empty()).then(|| self.error(End::TimedOut))
     }
 
+    /// The best node to poll for the item with this sequence number.
+    pub(crate) fn holder_of(&self, seq: i64) -> Option<SocketAddrV4> {
+        self.candidates.holder_of(seq)
+    }
+
     /// Runs the look-up to its end, and returns the nearest nodes that gave a token, also if the time
     /// ran out.
     pub(crate) async fn into_replicas(mut self) -> Result<Replicas, DhtError> {
@@ -201,7 +214,10 @@ impl Lookup {
             self.candidates.on_sent(node, now);
             let shared = shared.clone();
             let socket = self.connection.socket.clone();
-            let query = Query::Get(self.target);
+            let query = Query::Get {
+                target: self.target,
+                seq: None,
+            };
             let request = async move { (node, shared.request(&socket, node, &query).await) };
             self.requests.push(request.boxed());
         }
@@ -270,12 +286,14 @@ impl Lookup {
         let shared = &self.client.shared;
         shared.lookup_times.record(self.began.elapsed());
         if self.is_answered {
+            let mut state = shared.state.lock();
             let nearest = self.candidates.nearest();
-            shared
-                .state
-                .lock()
-                .table
-                .remember_nearest(self.target, nearest);
+            state.table.remember_nearest(self.target, nearest);
+            if self.options.width == Width::Full
+                && let Some(radius) = self.candidates.radius()
+            {
+                state.record_put_radius(radius);
+            }
         } else if end == End::Complete || self.began.elapsed() >= self.lost_after() {
             shared.state.lock().table.forget_nearest(&self.target);
             self.client.report_silence(&self.connection, self.began);

@@ -17,12 +17,17 @@ use super::table::Table;
 pub(super) const BUDGET_WAIT_MIN: Duration = Duration::from_millis(50);
 pub(super) const BUDGET_WAIT_MAX: Duration = Duration::from_millis(250);
 
+/// Look-ups over which [`State::put_radius`] is averaged.
+const RADIUS_SPAN: f64 = 8.0;
+
 /// The state of a client. It outlives the sockets.
 #[derive(Debug)]
 pub(super) struct State {
     pub(super) table: Table,
     pub(super) budget: Budget,
     pub(super) round_trip: RoundTrip,
+    /// How far the eighth nearest node that answers usually is from a target, as the binary logarithm of the distance.
+    pub(super) put_radius: Option<f64>,
     /// When any node answered last.
     answered_at: Option<Instant>,
     /// Sockets opened so far.
@@ -34,6 +39,11 @@ pub(super) struct State {
 impl State {
     pub(super) fn has_answer_since(&self, time: Instant) -> bool {
         self.answered_at.is_some_and(|at| at >= time)
+    }
+
+    pub(super) fn record_put_radius(&mut self, sample: f64) {
+        let mean = self.put_radius.get_or_insert(sample);
+        *mean += (sample - *mean) / RADIUS_SPAN;
     }
 
     /// Records that a node has not answered the query of `sent_at`. It leaves the table only if
@@ -68,6 +78,7 @@ impl SharedState {
             table: Table::default(),
             budget: Budget::new(Instant::now()),
             round_trip: RoundTrip::default(),
+            put_radius: None,
             answered_at: None,
             builds: 0,
             last_error: None,

@@ -1,4 +1,4 @@
-//! Newcomers and an idle node on a large DHT in which most nodes are silent, old or lying.
+//! Newcomers and an idle node on a large DHT in which most nodes are silent, old or lying, and half come and go.
 
 use std::{path::Path, time::Duration};
 
@@ -16,8 +16,7 @@ use tokio::{
 };
 
 use super::{
-    alone::{MB_A_DAY_MAX, SETTLE_MS, traffic_over},
-    join_topics,
+    alone::{Stage, Variant, send_newcomers},
     joining::HEAD_START,
     older_program,
 };
@@ -38,12 +37,17 @@ const REACH_MAX: Duration = Duration::from_secs(30);
 
 const IDLE_TOPICS: usize = 10;
 
+/// Twice the aim on an honest DHT, because only half as many nodes answer.
+const MB_A_DAY_MAX: f64 = 60.0;
+
 /// The least time over which the idle node is measured: it looks and publishes every few minutes.
 const IDLE_MS_MIN: u64 = 300_000;
 
 /// What one program did.
 struct Figures {
     newcomers: Trials,
+    /// Those that look for the idle node at the end.
+    late_newcomers: Trials,
     idle: Traffic,
     idle_ms: u64,
     /// Of each machine, over the whole run.
@@ -65,11 +69,13 @@ pub(crate) async fn liars(options: Options) -> anyhow::Result<Report> {
     let (ours, older) = try_join!(measure(&net, None, idle_ms), measure_older)?;
     if let Some(older) = older {
         report.remark(format!("older: newcomers: {}", older.newcomers));
+        report.remark(format!("older: nobody looks: {}", older.idle));
         for check in older.checks() {
             report.remark(format!("older: {}", check.text));
         }
     }
     report.trials("newcomers, from the join", &ours.newcomers);
+    report.trials("newcomers to the idle node", &ours.late_newcomers);
     report.remark(format!(
         "{} s in which nobody looks: {}",
         idle_ms / 1_000,
@@ -82,7 +88,7 @@ pub(crate) async fn liars(options: Options) -> anyhow::Result<Report> {
 }
 
 async fn measure(net: &LargeNet, program: Option<&Path>, idle_ms: u64) -> anyhow::Result<Figures> {
-    let idle_machine = net.machine().await?;
+    let stage = Stage::new(net, program).await?;
     let mut pairs = Vec::new();
     for _ in 0..LANES {
         // The newcomer is hidden, so the member cannot find it instead.
@@ -95,21 +101,24 @@ async fn measure(net: &LargeNet, program: Option<&Path>, idle_ms: u64) -> anyhow
         }
         anyhow::Ok(outcomes)
     });
-    let (outcomes, idle) = try_join!(
-        try_join_all(lanes),
-        idle(net, &idle_machine, program, idle_ms)
-    )?;
+    let idle = async {
+        let settled = stage.settle(Variant::Idle, IDLE_TOPICS, idle_ms).await?;
+        let found = send_newcomers(&stage, program, &settled.topics, IDLE_TOPICS).await?;
+        anyhow::Ok((settled, found))
+    };
+    let (outcomes, (idle, late_newcomers)) = try_join!(try_join_all(lanes), idle)?;
     let mut newcomers = Trials::default();
     for outcome in outcomes.into_iter().flatten() {
         newcomers.push(outcome.map_err(|error| format!("{error:#}")));
     }
     let mut machines = Vec::new();
-    for machine in pairs.iter().flatten().chain([&idle_machine]) {
+    for machine in pairs.iter().flatten().chain([&idle.machine]) {
         machines.push(net.traffic(machine, 0..unix_ms()).await?);
     }
     Ok(Figures {
         newcomers,
-        idle,
+        late_newcomers,
+        idle: idle.traffic,
         idle_ms,
         machines,
     })
@@ -130,23 +139,10 @@ async fn newcomer(program: Option<&Path>, pair: &[Machine; 2]) -> anyhow::Result
     Ok(started.elapsed())
 }
 
-/// The traffic of a node that is alone in topics that nobody looks at.
-async fn idle(
-    net: &LargeNet,
-    machine: &Machine,
-    program: Option<&Path>,
-    length_ms: u64,
-) -> anyhow::Result<Traffic> {
-    let mut node = profile(machine, program)?;
-    let topics: Vec<_> = (0..IDLE_TOPICS).map(|_| fresh_topic()).collect();
-    node.up().await?;
-    join_topics(&node, &topics).await?;
-    traffic_over(net, machine, unix_ms() + SETTLE_MS, length_ms).await
-}
-
 impl Figures {
-    fn checks(&self) -> [Check; 4] {
+    fn checks(&self) -> [Check; 5] {
         let reached = self.newcomers.times().len();
+        let late = self.late_newcomers.times().len();
         let limit_s = REACH_MAX.as_secs();
         let bans: usize = self.machines.iter().map(|traffic| traffic.bans).sum();
         let strays: usize = self.machines.iter().map(|traffic| traffic.strays).sum();
@@ -157,6 +153,10 @@ impl Figures {
                     "{reached} of {NEWCOMERS} newcomers reach their member within {limit_s} s (all)"
                 ),
                 reached == NEWCOMERS,
+            ),
+            Check::new(
+                format!("newcomers find the idle node in {late} of {IDLE_TOPICS} topics (all)"),
+                late == IDLE_TOPICS,
             ),
             Check::new(format!("{bans} bans (none)"), bans == 0),
             Check::new(
