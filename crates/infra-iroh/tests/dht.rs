@@ -352,7 +352,7 @@ async fn our_records_are_those_of_the_stock_crate() {
 }
 
 #[tokio::test]
-async fn the_source_finds_what_another_announced_in_any_of_three_minutes() {
+async fn the_source_finds_what_another_announced_in_this_minute_or_the_last() {
     let dht = PrivateDht::start(20, None).await.expect("free ports");
     let topic = Arc::new(TopicKeys::public("rust".parse().expect("a name")));
     let source = DhtSource::new(tracker(&dht, 1));
@@ -388,7 +388,7 @@ async fn the_source_finds_what_another_announced_in_any_of_three_minutes() {
         .map(|candidate| candidate.expect("nodes answer"))
         .collect()
         .await;
-    println!("three slots read to their ends in {:?}", started.elapsed());
+    println!("the slots read to their ends in {:?}", started.elapsed());
     let of = |seed, minute| (PeerId(*secret(seed).public().as_bytes()), minute);
     // The directory names all of them, and no id that is no key.
     let (in_minutes, listed): (Vec<_>, Vec<_>) =
@@ -399,10 +399,7 @@ async fn the_source_finds_what_another_announced_in_any_of_three_minutes() {
         .iter()
         .filter_map(|found| Some((found.peer, found.minute?)))
         .collect();
-    assert_eq!(
-        seen,
-        BTreeSet::from([of(2, MINUTE - 1), of(3, MINUTE), of(4, MINUTE + 1)])
-    );
+    assert_eq!(seen, BTreeSet::from([of(2, MINUTE - 1), of(3, MINUTE)]));
     assert!(found.iter().all(|found| found.is_member));
 
     // Nobody is left to answer: that is no empty slot.

@@ -100,8 +100,8 @@ pub struct Announcement {
     pub topic: Arc<TopicKeys>,
     /// Neighbours to list, at most [`kukuri_domain::limits::RECORD_PEERS_MAX`].
     pub neighbours: Vec<PeerId>,
-    /// The slot, in whole minutes since the Unix epoch; readers look at the last, this and the
-    /// next minute.
+    /// The slot, in whole minutes since the Unix epoch; readers look at the last minute and
+    /// this one.
     pub minute: u64,
     /// The present, for records that carry it.
     pub now: UnixMs,

@@ -104,8 +104,8 @@ impl Scopes {
         let minutes: &[i64] = match topic.visibility {
             // No stock program can join a private topic.
             Visibility::Private => &[],
-            // Clocks differ.
-            Visibility::Public if is_eager => &[-1, 0, 1],
+            // Stock programs read these two as well. One whose clock is ahead shows in them a little later.
+            Visibility::Public if is_eager => &[-1, 0],
             // The last minute is over, so everybody who publishes each minute is in its slot.
             Visibility::Public => &[-1],
         };
@@ -184,7 +184,7 @@ mod tests {
         let mut search =
             |load, secs| scopes.for_search(&topic, load, start + Duration::from_secs(secs));
         for secs in (0..120).step_by(8) {
-            assert_eq!(search(Load::Foreground, secs).minutes, [-1, 0, 1]);
+            assert_eq!(search(Load::Foreground, secs).minutes, [-1, 0]);
         }
         let hour = (120..3_720).step_by(8);
         let read = hour.map(|secs| search(Load::Foreground, secs).minutes.len());
