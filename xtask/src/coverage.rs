@@ -18,6 +18,7 @@ use llvm_profparser::{CoverageMapping, CoverageReport, merge_profiles};
 use crate::built;
 use crate::failure::{self, Failures};
 use crate::runner::{Selection, Tests};
+use crate::source::is_test_code;
 use crate::suite::Run;
 use crate::workspace::Workspace;
 
@@ -250,7 +251,7 @@ fn per_crate(report: &CoverageReport, root: &Path) -> anyhow::Result<Table> {
         let Some((package, source)) = owner else {
             continue;
         };
-        if lines::is_test_code(path.strip_prefix(root.join(source))?) {
+        if is_test_code(path.strip_prefix(root.join(source))?) {
             continue;
         }
         let text = std::fs::read_to_string(path)

@@ -25,6 +25,8 @@ pub mod relays;
 pub mod release;
 pub mod runner;
 pub mod site;
+pub mod size;
+pub mod source;
 pub mod suite;
 pub mod timings;
 pub mod transcript;

@@ -5,7 +5,7 @@ use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
 use xtask::workspace::{self, Workspace};
-use xtask::{bundle, coverage, desktop, doctor, failure, launch, quick, site, suite, web};
+use xtask::{bundle, coverage, desktop, doctor, failure, launch, quick, site, size, suite, web};
 
 /// Developer commands for kukuri.
 #[derive(Parser)]
@@ -33,6 +33,8 @@ enum Command {
         #[arg(long, value_name = "PERCENT")]
         min: Option<f64>,
     },
+    /// Print the lines of product code in each crate and in the page
+    Size,
     /// Build the desktop app with its front end, and start it
     Desktop(launch::Args),
     /// Build kukuri with its front end, and open that in the browser
@@ -89,6 +91,7 @@ fn run(command: Command) -> anyhow::Result<bool> {
         Command::ReleaseCheck(args) => suite::RELEASE_CHECK.run(&workspace, &args),
         Command::Doctor => doctor::run(&workspace),
         Command::Coverage { min } => Ok(has_passed(coverage::run(&workspace, min))),
+        Command::Size => size::run(&workspace).map(|()| true),
         Command::Desktop(args) => launch::run(&workspace, &desktop::PROGRAM, &args),
         Command::Web(args) => launch::run(&workspace, &web::PROGRAM, &args),
         Command::Site(args) => site::run(&workspace, &args),

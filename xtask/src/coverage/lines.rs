@@ -1,16 +1,10 @@
 //! From regions of code to lines: which lines of a file count, and which of them ran.
 
 use std::collections::BTreeMap;
-use std::path::Path;
 
 use llvm_profparser::SourceLocation;
 
-/// Whether a file below a crate's `src` holds tests, or what only tests use.
-pub(super) fn is_test_code(path: &Path) -> bool {
-    path.components()
-        .filter_map(|part| part.as_os_str().to_str())
-        .any(|part| matches!(part, "tests" | "tests.rs" | "testing" | "testing.rs"))
-}
+use crate::source::rust_lines;
 
 /// The lines of a file that hold code outside its test module; true for those that ran.
 ///
@@ -18,7 +12,7 @@ pub(super) fn is_test_code(path: &Path) -> bool {
 /// it decides.
 pub(super) fn covered(text: &str, hits: &BTreeMap<SourceLocation, usize>) -> BTreeMap<usize, bool> {
     let mut lines = BTreeMap::new();
-    for line in lines_of_code(text) {
+    for line in rust_lines(text) {
         let begins = hits.iter().filter(|(region, _)| region.line_start == line);
         let count = begins.map(|(_, count)| *count).max().or_else(|| {
             hits.iter()
@@ -29,31 +23,6 @@ pub(super) fn covered(text: &str, hits: &BTreeMap<SourceLocation, usize>) -> BTr
         lines.extend(count.map(|count| (line, count > 0)));
     }
     lines
-}
-
-/// Numbers, from 1, of the lines that are neither blank, nor comment, nor in a test module.
-fn lines_of_code(text: &str) -> Vec<usize> {
-    let mut numbers = Vec::new();
-    let mut is_test_next = false;
-    let mut is_in_tests = false;
-    for (index, line) in text.lines().enumerate() {
-        if line == "#[cfg(test)]" {
-            is_test_next = true;
-            continue;
-        }
-        if is_test_next {
-            is_in_tests = line.starts_with("mod ") && line.ends_with('{');
-            is_test_next = line.starts_with("#[");
-        }
-        let code = line.trim();
-        if !is_in_tests && !code.is_empty() && !code.starts_with("//") {
-            numbers.push(index + 1);
-        }
-        if line == "}" {
-            is_in_tests = false;
-        }
-    }
-    numbers
 }
 
 #[cfg(test)]
@@ -67,28 +36,6 @@ mod tests {
             line_end: end.0,
             column_end: end.1,
         }
-    }
-
-    #[test]
-    fn tests_and_what_serves_them_are_test_code() {
-        for path in [
-            "engine/tests.rs",
-            "writer/tests/a.rs",
-            "testing/store.rs",
-            "testing.rs",
-        ] {
-            assert!(is_test_code(Path::new(path)), "{path}");
-        }
-        for path in ["lib.rs", "engine/actor.rs", "latest.rs"] {
-            assert!(!is_test_code(Path::new(path)), "{path}");
-        }
-    }
-
-    #[test]
-    fn blank_lines_comments_and_the_test_module_are_no_code() {
-        let text = "//! About.\n\nfn a() {\n    // why\n    b();\n}\n\n#[cfg(test)]\nmod tests;\n\
-                    fn c() {}\n#[cfg(test)]\nmod more {\n    fn d() {}\n}\nfn e() {}\n";
-        assert_eq!(lines_of_code(text), [3, 5, 6, 9, 10, 15]);
     }
 
     #[test]
