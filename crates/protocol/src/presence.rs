@@ -172,12 +172,6 @@ impl Presence {
         deadlines.filter(|at_ms| *at_ms > now.mono_ms).min()
     }
 
-    /// The frame to send before this device quits, if its neighbours cannot tell the others.
-    pub fn goodbye(&mut self, now: Now) -> Option<PresenceFrame> {
-        let body = self.links.goodbye()?;
-        Some(self.frame(body, now))
-    }
-
     /// Whether another member device is online.
     pub fn is_online(&self, device: PeerId) -> bool {
         self.links.is_online(device)

@@ -77,7 +77,7 @@ async fn the_claim_of_an_absent_member_becomes_unconfirmed_and_is_checked_when_t
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_earlier_release_that_says_nothing_is_asked_again() {
+async fn a_member_whose_reports_are_lost_is_asked_again() {
     let world = World::default();
     let small = FileSettings {
         bytes_max: Some(2 * MIB as u64),
@@ -90,6 +90,7 @@ async fn an_earlier_release_that_says_nothing_is_asked_again() {
         posts.push(ann.post(home(), &bytes(seed, 900_000)).await);
         sleep(5 * SECOND).await;
     }
+    sleep(MINUTE).await;
     let reach = async |n: usize| ann.delivery(&posts[n]).await.reach;
     assert_eq!(reach(0).await, Reach::Waiting, "it has made room");
 

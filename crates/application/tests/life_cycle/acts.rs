@@ -111,7 +111,7 @@ pub enum Act {
     Steal(Device),
     /// `DEVICE new-profile`: a thief starts kukuri with a new identity, one of [`THIEFS_PROFILES`].
     NewProfile(Device),
-    /// `DEVICE ignores-calls`: from now on it reads none, like an earlier release.
+    /// `DEVICE ignores-calls`: from now on it reads none, as if the network lost them.
     IgnoreCalls(Device),
     /// `PERSON away`: their devices stop, and no settle starts them.
     Away(Person),

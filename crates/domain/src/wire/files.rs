@@ -64,7 +64,7 @@ pub enum FileFrame {
     Got(Vec<FileId>),
     /// The answer to `Keep`, `Got` and `Dropped`.
     Done,
-    /// Request: the opener no longer has these files, which may be none. Earlier releases end the stream at it.
+    /// Request: the opener no longer has these files, which may be none.
     Dropped(Vec<FileId>),
 }
 

@@ -1,8 +1,7 @@
 //! Which devices are online, by link state.
 //!
 //! QUIC checks each connection every few seconds, so a gossip neighbour is online. Each device reports its
-//! neighbours when they change, and a device is online if a chain of links leads to it. A released node reports
-//! nothing. A device beside one therefore vouches for itself, by repeating its report.
+//! neighbours when they change, and a device is online if a chain of links leads to it.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -18,12 +17,6 @@ const REFRESH_MS: u64 = 5 * 60_000;
 
 /// How long a report counts: it outlasts two lost refreshes.
 const REPORT_LIFE_MS: u64 = 3 * REFRESH_MS + 60_000;
-
-/// Between two reports of a device that vouches for itself.
-const HEARTBEAT_MS: u64 = 12_000;
-
-/// How long such a report shows that its sender is online.
-const VOUCHED_MS: u64 = 30_000;
 
 /// Least time between a report and the answer to a request for one.
 const ANSWER_AFTER_MS: u64 = 2_000;
@@ -146,25 +139,15 @@ impl Links {
         let neighbours = self.neighbours.iter().copied();
         Some(PresenceBody::Links {
             neighbours: neighbours.take(PRESENCE_NEIGHBOURS_MAX).collect(),
-            // Only after a change: a released node never answers.
-            asks: is_repeat && self.online.keys().any(|device| self.is_silent(device)),
+            // Ask only after a change, so that a device whose reports are lost is not asked for ever.
+            asks: is_repeat && self.online.keys().any(|it| !self.reports.contains_key(it)),
         })
     }
 
     /// The times at which [`poll`](Self::poll) may have another outcome.
     pub(super) fn deadlines(&self) -> impl Iterator<Item = u64> {
-        let vouching = self.reports.values().filter(|it| self.vouches(it));
-        let vouched = vouching.map(|report| report.stamp.at_ms + VOUCHED_MS);
         let graces = self.online.values().flatten().copied();
-        vouched.chain(graces).chain(self.report_due_ms())
-    }
-
-    /// An empty report, if others may take this device's own word that it is online.
-    pub(super) fn goodbye(&self) -> Option<PresenceBody> {
-        (self.has_audience() && self.has_silent_neighbour()).then(|| PresenceBody::Links {
-            neighbours: Vec::new(),
-            asks: false,
-        })
+        graces.chain(self.report_due_ms())
     }
 
     fn update_online(&mut self, now_ms: u64) {
@@ -173,7 +156,7 @@ impl Links {
             now_ms < report.stamp.at_ms + REPORT_LIFE_MS
                 && unlinked.is_none_or(|at_ms| now_ms < at_ms + UNLINKED_KEPT_MS)
         });
-        let linked = self.linked(now_ms);
+        let linked = self.linked();
         for (device, report) in &mut self.reports {
             let since_ms = report.unlinked_at_ms.unwrap_or(now_ms);
             report.unlinked_at_ms = (!linked.contains(device)).then_some(since_ms);
@@ -185,18 +168,10 @@ impl Links {
             .extend(linked.into_iter().map(|device| (device, None)));
     }
 
-    /// The members to which links lead from this device, or from one that vouches for itself.
-    fn linked(&self, now_ms: u64) -> BTreeSet<PeerId> {
+    /// The members to which links lead from this device.
+    fn linked(&self) -> BTreeSet<PeerId> {
         let mut linked = BTreeSet::new();
-        if self.neighbours.is_empty() {
-            return linked;
-        }
-        let vouched = self
-            .reports
-            .iter()
-            .filter(|(_, report)| now_ms < report.stamp.at_ms + VOUCHED_MS && self.vouches(report));
-        let mut next: Vec<PeerId> = vouched.map(|(device, _)| *device).collect();
-        next.extend(&self.neighbours);
+        let mut next = Vec::from_iter(self.neighbours.iter().copied());
         while let Some(device) = next.pop() {
             if self.is_member(device)
                 && linked.insert(device)
@@ -214,8 +189,6 @@ impl Links {
         }
         let pause_ms = if self.is_asked {
             ANSWER_AFTER_MS
-        } else if self.needs_heartbeat() {
-            HEARTBEAT_MS
         } else {
             REFRESH_MS
         };
@@ -227,25 +200,5 @@ impl Links {
     /// Whether a report could tell anybody anything. Two devices see each other.
     fn has_audience(&self) -> bool {
         self.members.len() >= 2 && !self.neighbours.is_empty()
-    }
-
-    /// Whether a device that reads reports may depend on a link that nobody else reports.
-    fn needs_heartbeat(&self) -> bool {
-        let is_far = |device: &PeerId| self.is_online(*device) && !self.neighbours.contains(device);
-        self.has_silent_neighbour() && self.reports.keys().any(is_far)
-    }
-
-    fn has_silent_neighbour(&self) -> bool {
-        self.neighbours.iter().any(|device| self.is_silent(device))
-    }
-
-    /// Whether a report names a link that the other end does not report.
-    fn vouches(&self, report: &Report) -> bool {
-        report.neighbours.iter().any(|it| self.is_silent(it))
-    }
-
-    /// Whether a member has reported nothing: it runs a released version, or has only just come.
-    fn is_silent(&self, device: &PeerId) -> bool {
-        self.members.contains(device) && !self.reports.contains_key(device)
     }
 }

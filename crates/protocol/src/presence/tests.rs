@@ -14,7 +14,7 @@ fn peer(n: u8) -> PeerId {
 
 struct Swarm {
     size: u8,
-    /// The devices of this version. The others only pass frames on.
+    /// The devices that the swarm runs. A test injects the frames of the others.
     devices: BTreeMap<u8, Presence>,
     links: BTreeSet<(u8, u8)>,
     now_ms: u64,
@@ -23,12 +23,12 @@ struct Swarm {
 }
 
 impl Swarm {
-    /// Devices 1 to `size` in a row, after they have settled.
-    fn chain(size: u8, released: &[u8]) -> Self {
-        let current = (1..=size).filter(|n| !released.contains(n));
+    /// Devices 1 to `size` in a row, after they have settled. The swarm does not run the `scripted` ones.
+    fn chain(size: u8, scripted: &[u8]) -> Self {
+        let running = (1..=size).filter(|n| !scripted.contains(n));
         let mut swarm = Self {
             size,
-            devices: current.map(|n| (n, Presence::new(peer(n)))).collect(),
+            devices: running.map(|n| (n, Presence::new(peer(n)))).collect(),
             links: BTreeSet::new(),
             now_ms: 0,
             loses_frames: false,
@@ -55,7 +55,7 @@ impl Swarm {
     }
 
     fn device(&mut self, n: u8) -> &mut Presence {
-        self.devices.get_mut(&n).expect("a device of this version")
+        self.devices.get_mut(&n).expect("a device that runs")
     }
 
     fn set_link(&mut self, a: u8, b: u8, is_up: bool) {
@@ -169,7 +169,7 @@ fn a_device_that_starts_again_at_once_asks_for_the_links() {
 
 #[test]
 fn a_device_without_neighbours_sees_nobody() {
-    let mut swarm = Swarm::chain(4, &[3]);
+    let mut swarm = Swarm::chain(4, &[]);
     assert_eq!(swarm.online(1), [2, 3, 4]);
     swarm.set_link(1, 2, false);
     swarm.run(1_000);
@@ -203,40 +203,12 @@ fn a_lost_report_is_repeated() {
 
 #[test]
 fn idle_devices_send_one_frame_in_five_minutes_and_two_send_none() {
-    for (size, released, frames) in [(10, &[][..], 120), (2, &[], 0), (3, &[3], 24)] {
-        let mut swarm = Swarm::chain(size, released);
+    for (size, frames) in [(10, 120), (2, 0)] {
+        let mut swarm = Swarm::chain(size, &[]);
         swarm.run(60 * MINUTE_MS);
         assert_eq!(swarm.sent, frames, "{size} devices");
         assert_eq!(swarm.online(1), Vec::from_iter(2..=size));
     }
-}
-
-#[test]
-fn a_device_behind_released_ones_vouches_for_itself() {
-    let mut swarm = Swarm::chain(4, &[2, 3]);
-    for _ in 0..600 {
-        swarm.run(1_000);
-        assert_eq!(swarm.online(1), [2, 3, 4]);
-    }
-    // It crashes, and its neighbour tells nobody.
-    swarm.set_link(3, 4, false);
-    swarm.run(31_000);
-    assert_eq!(swarm.online(1), [2]);
-    swarm.sent = 0;
-    swarm.run(4 * MINUTE_MS);
-    assert_eq!(swarm.sent, 0, "nobody is left to read a heartbeat");
-}
-
-#[test]
-fn only_a_device_beside_a_released_one_says_goodbye() {
-    let mut swarm = Swarm::chain(4, &[3]);
-    let now = swarm.now();
-    assert_eq!(swarm.device(1).goodbye(now), None);
-    let goodbye = swarm.device(4).goodbye(now).expect("nobody else tells");
-    swarm.flood(4, &goodbye);
-    swarm.set_link(3, 4, false);
-    swarm.run(1_000);
-    assert_eq!(swarm.online(1), [2, 3]);
 }
 
 #[test]

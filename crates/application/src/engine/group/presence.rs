@@ -34,9 +34,6 @@ pub(super) const INPUTS_CAPACITY: usize = 256;
 /// The shortest time between two calls of `round`. It bounds the work and the events that a flood of frames causes.
 const ROUND_PAUSE: Duration = Duration::from_millis(50);
 
-/// How long to wait after sending the frame that says "going offline", so that it leaves before the connections close.
-const GOODBYE_PAUSE: Duration = Duration::from_millis(100);
-
 /// How long the endpoint may take to notice its addresses after a change of the network.
 const NETWORK_SETTLES_MS: u64 = 5_000;
 
@@ -116,13 +113,9 @@ impl PresenceActor {
         }
     }
 
-    /// Runs until `over` is cancelled, and then tells the members that this device goes offline.
+    /// Runs until `over` is cancelled.
     pub(super) async fn run(mut self, over: CancellationToken) {
         over.run_until_cancelled(self.serve()).await;
-        if let Some(goodbye) = self.presence.goodbye(self.ports.clock.now()) {
-            self.send(&goodbye).await;
-            sleep(GOODBYE_PAUSE).await;
-        }
     }
 
     async fn serve(&mut self) {
@@ -218,7 +211,7 @@ impl PresenceActor {
             if is_typing {
                 shown.typing.insert(device.person);
             }
-            // A peer that runs an older version reports typing but not activity, so typing counts as being active.
+            // Somebody who types is active, even if their front end does not report that.
             if is_typing || self.presence.is_active(device.endpoint, now) {
                 shown.active.insert(device.person);
             }

@@ -32,7 +32,7 @@ use crate::{
 pub(super) const LAST: &str = "last/";
 
 /// Key prefix of a read mark, the position of the last post that was read. The topic's id follows.
-pub(super) const READ: &str = "read/";
+const READ: &str = "read/";
 
 /// Key prefix of what one device has read. The ids of the topic and the device follow.
 pub(super) const READING: &str = "reading/";

@@ -1,17 +1,17 @@
 //! Syncs which posts the person has read, so that a post that was read on one device is not unread on another.
 //!
-//! Each device publishes its own [`Reading`] of each topic, which lists the posts that it has read. Older versions know
-//! only a *read mark*, the position of the last read post. So that mark is published too, and is merged if a device
-//! with an older version wrote it.
+//! Each device publishes its own [`Reading`] of each topic, which lists the posts that it has read. The devices' topic may
+//! also hold a *read mark* of a topic, the position of the last read post, from a device that had no reading of it. Such
+//! a mark is merged, but never written.
 
 use std::{collections::BTreeMap, str::FromStr};
 
 use kukuri_domain::{DeviceId, EventOrder, TopicId};
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 
 use super::{
     Devices, PrivateTopic,
-    entries::{Entries, READ, READING},
+    entries::{Entries, READING},
     json, write,
 };
 use crate::{
@@ -22,12 +22,11 @@ use crate::{
 };
 
 /// The value of the entry with a topic's read mark.
-#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, Deserialize)]
 pub(super) struct SharedMark {
     #[serde(flatten)]
     mark: EventOrder,
-    /// Whether the writer also publishes readings, which say more exactly which posts were read. `false` if an older
-    /// version wrote the mark.
+    /// Whether the writer has also published readings, which say more exactly which posts were read.
     #[serde(default)]
     has_readings: bool,
 }
@@ -70,23 +69,18 @@ impl Devices {
             if is_alone {
                 continue;
             }
+            // A stored mark may be older than the topic's first reading, and then stands in for it.
+            let has_readings = readings.keys().any(|(topic, _)| *topic == id);
+            let of_mark = mark.filter(|_| !has_readings).map(Reading::of_mark);
             // A moderated community is stored under two topic ids, each with its own readings. In `readings`, `None`
             // stands for this device.
             for id in topic.stored_ids() {
                 let device = self.me();
                 let published = theirs.readings.get(&ReadingKey { topic: id, device });
-                if let Some(own) = readings
-                    .get(&(id, None))
-                    .filter(|own| published != Some(own))
-                {
+                let own = readings.get(&(id, None)).or(of_mark.as_ref());
+                if let Some(own) = own.filter(|own| published != Some(own)) {
                     writes.push(write(&format!("{READING}{id}/{device}"), Some(json(own)?))?);
                 }
-            }
-            let published = theirs.read.get(&id).map(|it| it.mark);
-            if let Some(mark) = mark.filter(|mark| published < Some(*mark)) {
-                let has_readings = readings.keys().any(|(topic, _)| *topic == id);
-                let value = json(&SharedMark { mark, has_readings })?;
-                writes.push(write(&format!("{READ}{id}"), Some(value))?);
             }
         }
         Ok(writes)
@@ -94,7 +88,7 @@ impl Devices {
 
     /// Stores the other devices' readings of a topic that differ from the `known` ones.
     ///
-    /// A read mark that an older version wrote is stored as a reading too, if it is later than this device's `mark`.
+    /// A read mark without readings is merged as a reading too, if it is later than this device's `mark`.
     async fn apply_readings(
         &self,
         topic: &TopicHandle,
@@ -138,14 +132,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn earlier_releases_read_and_write_the_entry_of_a_mark() {
+    fn a_stored_mark_without_the_flag_has_no_readings() {
         let mark = EventOrder::before(UnixMs(1_234));
-        let shared = json(&SharedMark {
-            mark,
-            has_readings: true,
-        })
-        .expect("JSON");
-        assert_eq!(serde_json::from_str::<EventOrder>(&shared).ok(), Some(mark));
         let bare: SharedMark = serde_json::from_str(&json(&mark).expect("JSON")).expect("a mark");
         assert_eq!((bare.mark, bare.has_readings), (mark, false));
     }

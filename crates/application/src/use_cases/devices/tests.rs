@@ -247,6 +247,27 @@ enum Outage {
     Book,
 }
 
+#[tokio::test(start_paused = true)]
+async fn a_stored_read_mark_without_a_reading_reaches_the_other_device() {
+    let laptop = Device::first().await;
+    let phone = laptop.pair().await.expect("paired");
+    let client = &laptop.client;
+    let topic = client.topic(name("family")).await.expect("joined").id;
+    let post = client.post(name("family"), "hello").await.expect("posted");
+    let bare = crate::ports::Reading::of_mark(post.event.order());
+    let store = laptop.profile.store();
+    store
+        .merge_reading(topic, None, bare)
+        .await
+        .expect("marked");
+    assert_eq!(store.readings().await.expect("read").len(), 0);
+    // Any change starts a sync.
+    client.mute(AuthorId([1; 32])).await.expect("muted");
+    let expected = laptop.state().await;
+    assert!(expected.read_up_to.contains(&post.event.id()));
+    phone.wait_for(&expected).await;
+}
+
 #[rstest]
 #[tokio::test(start_paused = true)]
 async fn joins_leaves_mutes_and_read_marks_reach_the_other_device(

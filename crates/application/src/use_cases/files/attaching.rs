@@ -262,7 +262,7 @@ impl Library {
 
     /// Prepares the poster frame of a video, or returns `None` if it has none that decodes.
     ///
-    /// The poster is attached as an ordinary picture, so that peers that run an older version show it too.
+    /// The poster is attached as an ordinary picture, so that every reader can show it.
     async fn prepare_poster(&self, index: usize, video: &Prepared) -> Option<Prepared> {
         let is_video = video.file.media.kind() == MediaKind::Video;
         let poster = video.playback.poster.as_ref().filter(|_| is_video)?;

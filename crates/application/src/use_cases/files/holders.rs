@@ -7,9 +7,8 @@
 //! claims, and about the user's files that it should get. From then on, each side reports the files that it *drops*
 //! (deletes or evicts), and each such exchange renews the claims.
 //!
-//! A member that runs an older version sends no such reports. So it is asked again from time to time, and also after it
-//! has fetched a file, since it may have evicted others for it. Must never confirm a claim merely because a member is
-//! connected.
+//! The reports of a member who is no neighbour may be lost unnoticed, so it is also asked again from time to time. Must
+//! never confirm a claim merely because a member is connected.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -27,7 +26,7 @@ use kukuri_domain::{
 use tokio::{
     sync::Notify,
     task::{AbortHandle, JoinSet},
-    time::{Instant, sleep, timeout},
+    time::{Instant, timeout},
 };
 use tracing::{Instrument as _, error_span};
 
@@ -54,16 +53,10 @@ const RENEWAL: Duration = Duration::from_secs(5 * 60);
 /// The interval at which a member who reports its dropped files is nevertheless asked about all files.
 const FULL_CHECK: Duration = Duration::from_secs(24 * 60 * 60);
 
-/// For a member who does not report dropped files, the pause between two full checks is this time per file checked.
+/// For a member whose reports may be lost, the pause between two full checks is this time per file checked.
 ///
 /// The pause is at least a [`TICK`]. This limits the traffic to about 30 MB a day.
 const PAUSE_PER_FILE: Duration = Duration::from_millis(500);
-
-/// The factor by which that pause is shortened after the member has fetched a file.
-const HASTE: u32 = 30;
-
-/// The longest pause after a member did not answer.
-const RETRY_MAX: Duration = Duration::from_secs(60 * 60);
 
 /// The number of recent posts that screens are told to refresh when claims become old, or fresh again.
 const ANNOUNCED_POSTS: u32 = 100;
@@ -85,8 +78,6 @@ struct Member {
     untold: Mutex<BTreeSet<FileId>>,
     /// Notified when `untold` has a new file.
     has_untold: Notify,
-    /// Notified when the member says that it has fetched a file.
-    has_fetched: Notify,
 }
 
 impl Holders {
@@ -108,13 +99,6 @@ impl Holders {
                 lock(&member.untold).insert(key.file);
                 member.has_untold.notify_one();
             }
-        }
-    }
-
-    /// Wakes the task of a member who has fetched a file, and so may have evicted others.
-    pub(super) fn has_fetched(&self, topic: TopicId, peer: PeerId) {
-        if let Some(member) = lock(&self.members).get(&(topic, peer)) {
-            member.has_fetched.notify_one();
         }
     }
 }
@@ -216,8 +200,8 @@ impl Files {
         is_neighbour: bool,
         member: &Member,
     ) {
-        // When the member last answered about all files, and how long that answer stays valid if the member does not
-        // report dropped files.
+        // When the member last answered about all files, and how long that answer stays valid if the member's reports
+        // may be lost.
         let mut checked: Option<(Instant, Duration)> = None;
         let mut retry = SECOND;
         let mut is_first = true;
@@ -256,23 +240,15 @@ impl Files {
                 None => retry,
             };
             is_first &= checked.is_none();
-            retry = checked.map_or(RETRY_MAX.min(retry * 2), |_| SECOND);
-            tokio::select! {
-                biased;
-                () = member.has_untold.notified() => {}
-                // The member may have evicted files without reporting it, so ask about all files again soon.
-                () = member.has_fetched.notified(), if !tells || checked.is_none() => {
-                    sleep(checked.take().map_or(SECOND, |(_, pause)| pause / HASTE)).await;
-                }
-                () = sleep(wait) => {}
-            }
+            retry = checked.map_or(RENEWAL.min(retry * 2), |_| SECOND);
+            // A dropped file and the timeout are both reasons for another exchange.
+            let _ = timeout(wait, member.has_untold.notified()).await;
         }
     }
 
     /// Reports the files that this device has dropped to a member, even if there are none.
     ///
-    /// Returns whether the member has acknowledged the report. A member that runs an older version does not, so this
-    /// also shows whether the member sends such reports itself.
+    /// Returns whether the member has acknowledged the report.
     async fn tell_dropped(&self, topic: &TopicHandle, peer: PeerId, member: &Member) -> bool {
         let untold = Vec::from_iter(mem::take(&mut *lock(&member.untold)));
         let mut frames = Vec::from_iter(untold.chunks(FILES_PER_ASK_MAX).map(<[_]>::to_vec));

@@ -114,8 +114,7 @@ impl Links {
 
     /// Sends requests on a stream of their own. Returns whether the member has answered each with `Done`.
     ///
-    /// A peer that runs an older version closes the stream at a request that it does not know. On the shared stream,
-    /// that would break the running transfers.
+    /// On the shared stream they would wait behind the pieces of running transfers.
     pub(super) async fn send_apart(
         &self,
         topic: &TopicHandle,

@@ -181,12 +181,7 @@ impl<'a> Session<'a> {
             }
             FileFrame::Keep(files) => self.carry(&files).await,
             // `Got` and `Dropped` report that the peer now has these files, or no longer has them.
-            FileFrame::Got(files) => {
-                self.files
-                    .holders
-                    .has_fetched(self.topic.keys().id, self.peer);
-                self.record_holder(&files, true).await
-            }
+            FileFrame::Got(files) => self.record_holder(&files, true).await,
             FileFrame::Dropped(files) => self.record_holder(&files, false).await,
             _ => return Err(Ended),
         };

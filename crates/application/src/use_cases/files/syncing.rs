@@ -62,9 +62,8 @@ impl Files {
         let at_start = self.count_partial_pieces(&awaited).await?;
         // The user's files that no other device has.
         let mut lone = self.missing(id).await?.1;
-        // Stop only after two passes in a row in which nothing was being fetched. A member that runs an older version
-        // agrees to fetch a large file only once it has processed the file's event, which may be after the first
-        // request.
+        // Stop only after two passes in a row in which nothing was being fetched. A member agrees to fetch a file only
+        // once it has stored the file's event, which may be after the first request.
         let mut was_quiet = false;
         loop {
             let before = std::mem::replace(&mut pieces, self.pieces.get(id));

@@ -81,7 +81,7 @@ impl Stored {
         topic: TopicId,
         post: &mut PostView,
     ) -> Result<(), Failure> {
-        // Check whether the post is deleted. An older version deletes only the post, and not its small copies.
+        // Check whether the post is deleted. A stored deletion may name only the post, and not its small copies.
         if post.deleted_at.is_some() || !post.files.iter().any(is_missing_picture) {
             return Ok(());
         }

@@ -54,7 +54,7 @@ impl FakeDirectory {
         Arc::new(Source { directory, peer })
     }
 
-    /// Whether `peer` reads calls from now on. Earlier versions read none.
+    /// Whether `peer` reads calls from now on.
     pub fn set_reads_calls(&self, peer: PeerId, reads: bool) {
         let mut calls = lock(&self.calls);
         if reads {

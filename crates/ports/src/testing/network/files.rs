@@ -24,7 +24,7 @@ impl Hub {
         self.lock().nodes.entry(peer).or_default().route = route;
     }
 
-    /// Makes `peer` like a release that neither sends nor understands [`FileFrame::Dropped`].
+    /// Loses each [`FileFrame::Dropped`] from and to `peer`.
     pub fn set_silent_about_drops(&self, peer: PeerId) {
         self.lock()
             .nodes

@@ -187,7 +187,7 @@ fn query(minute: u64) -> Query {
 }
 
 #[tokio::test]
-async fn a_call_in_the_directory_expires_and_an_earlier_version_reads_none() {
+async fn a_call_in_the_directory_expires_and_a_deaf_peer_reads_none() {
     let directory = FakeDirectory::default();
     let a = directory.source(A);
     let b = directory.source(B);
