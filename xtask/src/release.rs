@@ -11,12 +11,10 @@ use crate::suite::Run;
 use crate::workspace::{self, Workspace, emptied};
 use crate::{built, bundle, launch, relays, web};
 
-/// The released commits, whose programs must go on working with this one.
-const RELEASED: &[&str] = &[
-    "46bb2d7", "d49ef97", "6b2e89b", "4ab66e26", "a6fccada", "acf6b1b7", "14f95187",
-];
+/// The commits of the releases since 0.5.0, whose programs must go on working with this one.
+const RELEASED: &[&str] = &["14f95187"];
 
-/// The Rust programs that show how to use `kukuri-wiring`. Releases have them since 0.3.0.
+/// The Rust programs that show how to use `kukuri-wiring`.
 const EXAMPLES: &str = "crates/wiring/examples/";
 
 /// The crates that those programs may use.
@@ -122,9 +120,7 @@ pub fn versions(run: &Run<'_>) -> anyhow::Result<()> {
                 .arg(&older);
             workspace::run(command)
         })?;
-        if let Some(site) = released_site(workspace, commit)? {
-            web::test_site(run, "web:released", &site)?;
-        }
+        web::test_site(run, "web:released", &released_site(workspace, commit)?)?;
     }
     Ok(())
 }
@@ -190,19 +186,18 @@ fn library_args(messages: &str) -> anyhow::Result<Vec<String>> {
     Ok(args)
 }
 
-/// Builds the site of a commit whose program is built, unless an earlier run has. The first releases had none.
-fn released_site(workspace: &Workspace, commit: &str) -> anyhow::Result<Option<PathBuf>> {
+/// Builds the site of a commit whose program is built, unless an earlier run has.
+fn released_site(workspace: &Workspace, commit: &str) -> anyhow::Result<PathBuf> {
     let folder = workspace.target().join("released").join(commit);
     let source = folder.join("source");
     let site = folder.join("site");
-    let has_site = source.join("crates/tunnel").exists();
-    if has_site && !site.exists() {
+    if !site.exists() {
         let mut build = workspace.cargo_with(&["xtask", "site"]);
         build.arg(&site).current_dir(source);
         build.env_remove("CARGO_TARGET_DIR");
         workspace::run(build)?;
     }
-    Ok(has_site.then_some(site))
+    Ok(site)
 }
 
 fn lab(workspace: &Workspace, folder: &Path) -> Command {

@@ -56,13 +56,12 @@ pub(super) async fn versions(older: Option<PathBuf>) -> anyhow::Result<Report> {
     )
     .await?;
     full::pass(&older, &mut report).await?;
-    if private::share(&older, &mut report).await? {
-        presence::pass(&older, &mut report).await?;
-        files::pass(&older, &mut report).await?;
-        mailbox::pass(&older, &mut report).await?;
-        timer::pass(&older, &mut report).await?;
-        coming_back::pass_by(&older, &mut report).await?;
-    }
+    private::share(&older, &mut report).await?;
+    presence::pass(&older, &mut report).await?;
+    files::pass(&older, &mut report).await?;
+    mailbox::pass(&older, &mut report).await?;
+    timer::pass(&older, &mut report).await?;
+    coming_back::pass_by(&older, &mut report).await?;
     Ok(report)
 }
 

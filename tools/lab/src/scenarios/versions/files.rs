@@ -1,4 +1,4 @@
-//! Files and photos pass through an older program, which may know neither.
+//! Files and photos pass through an older program.
 
 use std::{fs, path::Path};
 
@@ -43,15 +43,7 @@ pub(super) async fn pass(older: &Path, report: &mut Report) -> anyhow::Result<()
     output(&nodes[0], &["topic", "photo", name, photo]).await?;
 
     let events = super::equal(&nodes, nodes[0].client()?.topic(&topic).await?.id).await?;
-    if nodes[1].run(&["file", "--help"]).await?.code == Some(0) {
-        has_files(&nodes[1], &topic, &manual).await?;
-    } else {
-        // A release without files shows their URLs.
-        let shown = output(&nodes[1], &["read", name]).await?;
-        ensure!(shown.matches("blossom:").count() == 1, "{shown}");
-        let value = output(&nodes[1], &["kv", "get", name, "manual"]).await?;
-        ensure!(value.starts_with("blossom:"), "{value}");
-    }
+    has_files(&nodes[1], &topic, &manual).await?;
     has_files(&nodes[2], &topic, &manual).await?;
     report.remark(format!(
         "with files and photos: the sets are equal, {events} events"

@@ -1,4 +1,4 @@
-//! The proposal of a mailbox and a small copy pass through an older program, which may know neither.
+//! The proposal of a mailbox and a small copy pass through an older program.
 
 use std::path::Path;
 

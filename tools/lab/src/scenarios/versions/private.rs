@@ -14,18 +14,13 @@ use kukuri_harness::{
 
 use crate::scenarios::{find_limit, post_limit, up};
 
-/// Returns whether the older program has private topics.
-pub(super) async fn share(older: &Path, report: &mut Report) -> anyhow::Result<bool> {
+pub(super) async fn share(older: &Path, report: &mut Report) -> anyhow::Result<()> {
     for (role, old) in [("founder", 0), ("member", 1)] {
         let lan = Lan::new(3)?;
         let profile = |machine| Kukuri::new(machine, &[("network.mode", "lan")]);
         let nodes = lan.machines.iter().map(profile);
         let mut nodes: Vec<Kukuri> = nodes.collect::<anyhow::Result<_>>()?;
         nodes[old].set_program(Some(older));
-        if nodes[old].run(&["topic", "invite", "--help"]).await?.code != Some(0) {
-            report.remark("the older program has no private topics".to_owned());
-            return Ok(false);
-        }
         up(&mut nodes).await?;
         let played = leave_remove_and_return(&mut nodes).await;
         let statements = played.with_context(|| format!("with an older {role}"))?;
@@ -33,7 +28,7 @@ pub(super) async fn share(older: &Path, report: &mut Report) -> anyhow::Result<b
             "older {role}: the membership logs are equal, {statements} statements"
         ));
     }
-    Ok(true)
+    Ok(())
 }
 
 /// Returns the length of the log that all three hold in the end.

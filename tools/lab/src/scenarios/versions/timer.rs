@@ -32,7 +32,6 @@ pub(super) async fn pass(older: &Path, report: &mut Report) -> anyhow::Result<()
     current.edit(&topic, timed, "edited").await?;
     current.react(&topic, timed, "+").await?;
     equal(&nodes, id).await?;
-    // Up to 0.3.0, this one has no end and outlasts its post.
     nodes[1].client()?.react(&topic, timed, "+").await?;
     equal(&nodes, id).await.context("before the end")?;
 
@@ -56,7 +55,7 @@ pub(super) async fn pass(older: &Path, report: &mut Report) -> anyhow::Result<()
     Ok(())
 }
 
-/// Compares the sync sets. The stored rows differ, because an older node keeps an edit that has ended.
+/// Compares the sync sets. The stored rows may differ, because each node erases in its own time.
 async fn equal_fingerprints(nodes: &[Kukuri], topic: &TopicName) -> anyhow::Result<()> {
     let look = || async {
         let ours = nodes[0].client()?.topic(topic).await?.fingerprint;
