@@ -247,7 +247,7 @@ fn scenario(project: &Project<'_>) -> anyhow::Result<()> {
     a.wait_for_entry("colour", "madder")?;
     tell("they share an entry");
 
-    a.kukuri(&["topic", "create", "family", "--private"])?;
+    a.kukuri(&["topic", "create", "family"])?;
     let ticket = a.kukuri(&["topic", "invite", "family"])?;
     let ticket = ticket["ticket"].as_str().context("no ticket")?;
     b.kukuri_with(&["topic", "accept", "--yes", "-"], ticket)?;

@@ -778,7 +778,6 @@ pub struct FoundView {
     /// In which topic.
     pub topic: TopicName,
     /// The id of that topic.
-    #[serde(default = "topics::unknown_id")]
     pub topic_id: TopicId,
     /// The post.
     #[serde(flatten)]

@@ -473,15 +473,6 @@ pub enum Command {
         undo: bool,
     },
     #[command(about = pick(
-        "Show the messages of a muted author again",
-        "ミュートした人のメッセージをまた表示する",
-    ))]
-    #[command(hide = true, after_help = MUTE_EXAMPLES)]
-    Unmute {
-        #[arg(help = shared::author())]
-        author: String,
-    },
-    #[command(about = pick(
         "List the people who are waiting for approval in a community",
         "コミュニティで承認を待っている人を表示する",
     ))]
@@ -491,7 +482,7 @@ pub enum Command {
         "As a moderator, approve a person, so that the community sees their messages",
         "モデレーターとして人を承認し、そのメッセージを全員に表示する",
     ))]
-    #[command(name = "approve", alias = "welcome", after_help = community::LABEL_EXAMPLES)]
+    #[command(name = "approve", after_help = community::LABEL_EXAMPLES)]
     Welcome(LabelArgs),
     #[command(about = pick(
         "As a moderator, hide a person or a message from the community",
@@ -1068,7 +1059,7 @@ mod web;
 
 pub use attention::{MarkUnreadArgs, TopicMuteArgs};
 pub use backup::{BackupArgs, RestoreArgs};
-pub use bookmarks::{BookmarkArgs, BookmarkCommand};
+pub use bookmarks::BookmarkArgs;
 pub use community::{
     FounderArgs, HostArgs, LabelArgs, ModeratorCommand, NewcomersArgs, TopicPageArgs,
 };

@@ -245,8 +245,7 @@ async fn dispatch(mut cli: Cli, demo: fn(Demo) -> Pending<'static>) -> Result<()
             author: Some(author),
             undo: true,
             ..
-        }
-        | Command::Unmute { author } => authors::unmute(args, &author).await,
+        } => authors::unmute(args, &author).await,
         Command::Mute {
             author,
             forget_files,

@@ -359,7 +359,7 @@ impl Chat {
             return Ok(None);
         }
         if self.has_commands {
-            // The node of an earlier release refuses it, which loses only a hint.
+            // A failure loses only the hint to the members that the user is active.
             let _ = self.client.set_active(true).await;
         }
         if self.late_line.take().as_deref() == Some(text) {

@@ -34,7 +34,7 @@ impl Delivery {
         let is_held = state.held_by > 0;
         let mut people = DeliveryView::public(is_held);
         if is_held || has_mailbox {
-            // The node of an earlier release counts only devices.
+            // The event is stored, so a failure must not end the command. Only devices are counted then.
             let counted = client.receipts(topic, id).await.ok();
             people = counted.and_then(|it| it.delivery).unwrap_or(people);
         }

@@ -1,8 +1,8 @@
 //! How a failure looks on a terminal.
 
 use kukuri_application::catalogue::{
-    Problem, Remedy, Words,
-    problems::{NodeRemedy, PostProblem, TopicProblem},
+    Problem, Words,
+    problems::{PostProblem, TopicProblem},
 };
 use kukuri_node::Failure;
 use serde_json::json;
@@ -39,11 +39,6 @@ pub fn shown(failure: &Failure) -> String {
 pub fn is_late_clock(failure: &Failure) -> bool {
     let problem = failure.problem.as_deref();
     matches!(problem, Some(Problem::Post(PostProblem::LateClock { .. })))
-}
-
-/// Whether a request failed because the running node is of an earlier release, which does not know it.
-pub fn is_older_node(failure: &Failure) -> bool {
-    failure.remedy.as_deref() == Some(&Remedy::from(NodeRemedy::MatchVersionOrStop))
 }
 
 /// The message alone, for a line that reports a failure in passing.

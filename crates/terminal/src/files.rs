@@ -16,7 +16,7 @@ use kukuri_application::{
     ports::Cleaning,
     views::{Availability, FileState, FileView, InspectedFile, NamedTopic, PostView},
 };
-use kukuri_domain::{FileId, TopicRef, file::MediaKind, words};
+use kukuri_domain::{FileId, TopicRef, words};
 use kukuri_node::{Client, Code, Failure, client::FileForm, home::in_home_folder};
 use tokio::{
     sync::watch,
@@ -60,9 +60,7 @@ pub fn why_as_file(file: &InspectedFile) -> Option<String> {
 
 /// Whether the members would learn where the file was taken.
 pub fn reveals_location(form: &FileForm, file: &InspectedFile) -> bool {
-    // A node of an earlier release names no cleaning.
-    let is_cleaned = file.cleaning != Cleaning::None || file.kind == MediaKind::Picture;
-    file.has_location && (form.original || !is_cleaned)
+    file.has_location && (form.original || file.cleaning == Cleaning::None)
 }
 
 /// The sentence that says that a file loses its location and nothing else.

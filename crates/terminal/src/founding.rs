@@ -46,8 +46,7 @@ pub async fn question(
     let author = client.profile_of(founder).await?.author;
     let before = topic.founder.as_ref();
     let mut text = lines::consequences(&topic.name, &author, before, client.author());
-    // The node of an earlier release lists none.
-    let founders = client.founders(&topic.named()).await.unwrap_or_default();
+    let founders = client.founders(&topic.named()).await?;
     let mut keys = founders.iter().map(|it| it.author.pubkey);
     if keys.any(|key| key != founder && Some(key) != before.map(|it| it.pubkey)) {
         text.push('\n');
@@ -58,7 +57,7 @@ pub async fn question(
 
 /// One line for each founder who has welcomed the user, in a topic where they follow nobody.
 pub async fn offers(client: &Client, topic: &NamedTopic) -> Vec<String> {
-    // The node of an earlier release lists none.
+    // An offer is only a hint, and is in the inbox too.
     let founders = client.founders(topic).await.unwrap_or_default();
     let offered = founders.iter().filter(|founder| founder.is_offered);
     offered

@@ -33,7 +33,7 @@ pub enum Heard {
     NotYet,
     /// The topic has no other person.
     NobodyToTell,
-    /// The node cannot tell, for example because it is of an earlier release.
+    /// The request failed.
     Unknown,
 }
 

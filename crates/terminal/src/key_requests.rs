@@ -14,7 +14,7 @@ pub struct KeyRequests(BTreeSet<(TopicId, AuthorId)>);
 impl KeyRequests {
     /// One line for each request that waits, and that the last call did not find.
     pub async fn news(&mut self, client: &Client) -> Vec<String> {
-        // A node of an earlier release knows no such requests.
+        // After a failure, the next call reports them.
         let mut open = client.key_requests().await.unwrap_or_default();
         let ids = open.iter().map(|it| (it.topic_id, it.person.pubkey));
         let told = mem::replace(&mut self.0, ids.collect());

@@ -8,7 +8,6 @@ use kukuri_domain::{AuthorId, EventRef, TopicRef, encoding::is_word, words};
 use kukuri_node::{Client, Code, Failure, client::ReadQuery};
 
 use crate::{
-    failure::is_older_node,
     language::say,
     render::{Render, Seen},
     text,
@@ -77,7 +76,7 @@ impl PostName {
             PostName::Id(id) => id,
             PostName::Last => {
                 if author == Some(client.author())
-                    && let Some(post) = find_last_own(client, topic).await?
+                    && let Some(post) = client.last_own_post(topic).await?
                 {
                     return Ok(post);
                 }
@@ -96,14 +95,6 @@ impl PostName {
             }
         };
         client.find_post(topic, id).await
-    }
-}
-
-/// The post that the user wrote last. Returns `None` if the node is of an earlier release, which cannot tell.
-async fn find_last_own(client: &Client, topic: &TopicRef) -> Result<Option<PostView>, Failure> {
-    match client.last_own_post(topic).await {
-        Err(failure) if is_older_node(&failure) => Ok(None),
-        found => found,
     }
 }
 
@@ -165,7 +156,7 @@ pub async fn mark_names(client: &Client, render: &mut Render<Local>) {
     if authors.is_empty() {
         return;
     }
-    // The node of an earlier release marks none. Names are then compared within what is shown.
+    // If the node fails, names are only compared within what is shown.
     let marks = client.name_marks(authors.clone()).await.unwrap_or_default();
     for (author, mark) in authors.iter().zip(marks) {
         render.seen.mark(author.pubkey, mark, now);

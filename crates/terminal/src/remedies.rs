@@ -316,7 +316,7 @@ fn node(remedy: &NodeRemedy) -> Spelling {
         RunChecks => run("doctor"),
         CloseOtherProgram => OTHER_PROFILE,
         FreePort | MoveMetrics | UseNewerVersion | MatchVersion | MatchVersionOrStop
-        | ClearSocketPath | EndClient => Plain,
+        | RestartAfterUpgrade | ClearSocketPath | EndClient => Plain,
     }
 }
 

@@ -66,11 +66,8 @@ impl Session {
     /// Finds the browser by a request's headers. A request with a body calls it again when that has ended, because
     /// the user may have removed the browser meanwhile.
     pub(crate) async fn of(site: &Site, headers: &HeaderMap) -> Result<Self, Refusal> {
-        // The page of an earlier release may still be open.
-        let bearer = || header_text(headers, header::AUTHORIZATION)?.strip_prefix("Bearer ");
-        let token = header_text(headers, TOKEN_HEADER).or_else(bearer);
-        let token = token.unwrap_or_default();
-        // The tokens of earlier releases do not name their node.
+        let token = header_text(headers, TOKEN_HEADER).unwrap_or_default();
+        // A token that a browser has stored since an early release does not name its node.
         let (node, secret) = token.split_once('.').unwrap_or(("", token));
         let mut refusal = match by_cookie(site, headers, Some(secret)).await {
             Ok((browser, _)) => return Ok(Self(browser)),

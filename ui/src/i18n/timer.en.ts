@@ -9,7 +9,7 @@ export const timerEn = {
   off: "Off",
   recommended: " (recommended)",
   about:
-    "The time counts from sending, and any member can change it. Earlier messages stay, and so do those written with kukuri 0.3.0 or older. Readers can still copy or photograph a message.",
+    "The time counts from sending, and any member can change it. Earlier messages stay. Readers can still copy or photograph a message.",
   risk: (days: number) => `A message reaches only those who fetch it within ${time(days)}.`,
   dayRisk: "Without a mailbox or a computer that is always on, many will come too late.",
   save: "Save",

@@ -156,11 +156,7 @@ export const confirmKey = (topic: TopicId, person: string, words: string) =>
   call("topic.confirm", { topic: ref(topic), person, words });
 export const remakeTopic = (topic: TopicId, language: Language) =>
   call("topic.remake", { topic: ref(topic), name: null, language });
-/** The node of an earlier release has no `messages`. */
-export const moveOffer = async (topic: TopicId) => {
-  const none = { messages: [] };
-  return { ...none, ...(await call("topic.move_offer", { topic: ref(topic) })) };
-};
+export const moveOffer = (topic: TopicId) => call("topic.move_offer", { topic: ref(topic) });
 export const moveToTopic = (topic: TopicId) => call("topic.move", { topic: ref(topic) });
 export const undoMove = (topic: TopicId) => call("topic.undo_move", { topic: ref(topic) });
 export const giveAllClear = (topic: TopicId, code: string) =>
@@ -315,7 +311,7 @@ export const setPhoto = (topic: TopicId | null, n: number, crop: Crop) =>
 export const removePhoto = (topic: TopicId | null) =>
   call("photo.remove", { topic: refOrAll(topic) });
 export const isNewTopic = (topic: TopicId) => call("topic.is_new", { topic: ref(topic) });
-/** Of the late posts, it clears only those in `seen`. A node of an earlier release ignores `seen`. */
+/** Of the late posts, it clears only those in `seen`. */
 export const markRead = (topic: TopicId, up_to: string, seen: string[] = []) =>
   call("mark_read", { topic: ref(topic), up_to, seen });
 /** It also clears every late post up to this one. */
@@ -323,7 +319,6 @@ export const markAllRead = (topic: TopicId, up_to: string) =>
   call("mark_read", { topic: ref(topic), up_to, seen: null });
 /** The most late posts that the node returns at once. */
 const LATE_MAX = 1000;
-/** Only for a topic that has `late`: a node of an earlier release does not know the request. */
 export const latePosts = (topic: TopicId) =>
   call("posts.late", { topic: ref(topic), limit: LATE_MAX });
 export const resend = (topic: TopicId) => call("resend", { topic: ref(topic) });

@@ -10,8 +10,8 @@ import { mockError } from "./mock/errors";
 
 const SRC = join(import.meta.dirname, "..");
 
-/** The methods that stay in the contract only for the pages of earlier releases. */
-const OF_EARLIER_PAGES = ["community.welcome_first"];
+/** The methods that the page may call, and does not. */
+const UNUSED = ["community.welcome_first"];
 
 function sources(folder: string): string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
@@ -37,7 +37,7 @@ describe("the calls to Rust", () => {
     const door = readFileSync(join(SRC, "ipc/index.ts"), "utf8");
     expect(commands.filter((name) => METHODS.includes(name))).toEqual([]);
     const names = [...commands.filter((name) => name !== "request"), ...METHODS];
-    expect(names.filter((name) => !door.includes(`call("${name}"`))).toEqual(OF_EARLIER_PAGES);
+    expect(names.filter((name) => !door.includes(`call("${name}"`))).toEqual(UNUSED);
   });
 
   it("sends names as Tauri takes them, and leaves what is inside", () => {

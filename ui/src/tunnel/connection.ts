@@ -78,8 +78,8 @@ const PUBLIC = "public";
 const orPublic = (relays: string[]) => (relays.length > 0 ? relays : [PUBLIC]);
 
 /**
- * A relay's URL without a final dot in its name, which Safari may refuse, and without a path. An older node
- * ignores the path, but the module would look for the relay in there.
+ * A relay's URL without a final dot in its name, which Safari may refuse, and without a path. A node ignores
+ * the path, but the module would look for the relay in there.
  */
 function plainUrl(relay: string): string[] {
   try {

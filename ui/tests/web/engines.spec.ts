@@ -68,7 +68,7 @@ for (const [name, command] of Object.entries({ Firefox: firefox, WebKitGTK: webk
     host.files.set("theme.js", script);
     host.publish({}, { "theme.js": script });
     const node = await nodes.start({ name: "Mika" });
-    await node.json("topic", "create", "family", "--private");
+    await node.json("topic", "create", "family");
     for (const file of ["../../public/icon-192.png", "media/clip.webm"]) {
       await node.json("post", "family", "--attach", join(import.meta.dirname, file), "--wait", "0");
     }

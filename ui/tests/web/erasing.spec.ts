@@ -90,7 +90,7 @@ test("a deleted message leaves the reply bar, the large picture and the results"
   await expect(page.locator(".viewer")).toHaveCount(0);
 
   // No timeline holds this one.
-  await node.json("topic", "create", "family", "--private");
+  await node.json("topic", "create", "family");
   const found = await node.request("post", { topic: "family", text: "The third heron" });
   await post("The last heron");
   await page.reload();

@@ -41,7 +41,7 @@ test("a download has the name on its card @both", async ({ page, nodes }, info) 
 
 test("a topic that was left shows its pictures and its values", async ({ page, nodes }) => {
   const node = await nodes.start({ name: "Mika", topics: ["lobby"] });
-  await node.json("topic", "create", "family", "--private");
+  await node.json("topic", "create", "family");
   await node.json("post", "family", "--attach", ICON, "--wait", "0");
   await node.json("kv", "put", "family", "door", "1234", "--wait", "0");
   await node.json("topic", "leave", "family", "--yes");

@@ -21,7 +21,7 @@ test.describe(() => {
 
   test("a phone starts without its node, and catches up @long @both", async ({ page, nodes }) => {
     const node = await nodes.start({ name: "Mika", topics: ["lobby"] });
-    await node.json("topic", "create", "family", "--private");
+    await node.json("topic", "create", "family");
     const post = (topic: string, text: string) => node.request("post", { topic, text });
     await post("family", "The key is under the mat");
     const { event } = await post("lobby", "Said in haste");

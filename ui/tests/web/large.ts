@@ -12,7 +12,7 @@ export async function playVideo(page: Page, node: KukuriNode, seconds: number): 
   const codec = "-c:v libx264 -preset ultrafast -g 10 -x264-params filler=1";
   const rate = "-b:v 10M -maxrate 10M -bufsize 1M -movflags faststart";
   execFileSync("ffmpeg", [...`${source} ${codec} ${rate}`.split(" "), path]);
-  await node.json("topic", "create", "family", "--private");
+  await node.json("topic", "create", "family");
   await node.json("post", "family", "--attach", path, "--wait", "0");
   await page.goto(node.url + (await node.pathOf("family")));
   await page.getByRole("button", { name: /^Play.*walk/ }).click();

@@ -25,7 +25,7 @@ const timeOf = async (player: Locator) => (await stateOf(player)).at;
 
 async function openFamily(page: Page, nodes: Nodes): Promise<KukuriNode> {
   const node = await nodes.start({ name: "Mika", topics: ["lobby"] });
-  await node.json("topic", "create", "family", "--private");
+  await node.json("topic", "create", "family");
   await node.signIn(page);
   await page.goto(node.url + (await node.pathOf("family")));
   await expect(composer(page)).toBeVisible();

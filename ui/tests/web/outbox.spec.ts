@@ -29,7 +29,7 @@ const sentBytes = async (page: Page) =>
 
 async function openFamily(page: Page, nodes: Nodes): Promise<KukuriNode> {
   const node = await nodes.start({ name: "Mika", topics: ["lobby"] });
-  await node.json("topic", "create", "family", "--private");
+  await node.json("topic", "create", "family");
   await node.signIn(page);
   await button(page, /family/).tap();
   await expect(composer(page)).toBeVisible();

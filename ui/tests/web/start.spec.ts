@@ -91,7 +91,7 @@ test("the camera takes only an invite, and stops; a photo does too @long", async
 }) => {
   const node = await nodes.start({ name: "Mika", topics: ["lobby"] });
   const other = await nodes.start({ name: "Ken" });
-  await other.json("topic", "create", "family", "--private");
+  await other.json("topic", "create", "family");
   const { ticket } = await other.json<{ ticket: string }>("topic", "invite", "family");
   const pictureOf = async (text: string, path?: string) => {
     await page.setContent(`<div style="width: 300px; padding: 30px">${renderSVG(text)}</div>`);

@@ -24,7 +24,7 @@ type Front = {
 const test = base.extend<{ front: Front }>({
   front: async ({ nodes, anywhere: { host, relay } }, provide) => {
     const node = await nodes.start({ name: "Mika", topics: ["lobby"] });
-    // A node of version 0.4.0 passes on a folder in its relay's URL, and ignores it.
+    // The page must ignore a folder in the relay's URL, as the node does.
     const relayUrl = `${relay.url}/relay/`;
     const server = createServer((asked, answer) => {
       const { url: path, method } = asked;

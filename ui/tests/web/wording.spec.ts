@@ -16,7 +16,7 @@ test.use(PHONE);
 
 test("a phone counts photos, and says only what is true there", async ({ page, nodes }) => {
   const node = await nodes.start({ name: "Mika" });
-  await node.json("topic", "create", "family", "--private");
+  await node.json("topic", "create", "family");
   await node.json("post", "family", ...ICONS, "--wait", "0");
   await node.signIn(page);
   await expect(page.locator(".row-last")).toHaveText("You: 2 photos");
@@ -48,7 +48,7 @@ test("an invite through a talk names no shared topic @long", async ({ page, node
   await mika.request("talk", { person: kensKey });
   const members = () => ken.request("topic.members", { topic: "@mika" }).catch(() => null);
   await expect.poll(async () => (await members())?.members.length, OFTEN).toBe(2);
-  await ken.json("topic", "create", "family", "--private");
+  await ken.json("topic", "create", "family");
   await ken.request("topic.invite_person", { topic: "family", person: mikasKey });
 
   await mika.signIn(page);

@@ -306,8 +306,8 @@ fn slow_photos_are_set_and_removed() {
     for (line, has_photo, expected) in [
         ("identity photo me.png", true, (1, 0)),
         ("topic photo family me.png", true, (1, 1)),
-        ("identity photo --remove", false, (0, 1)),
-        ("topic photo family --remove", false, (0, 0)),
+        ("identity photo --undo", false, (0, 1)),
+        ("topic photo family --undo", false, (0, 0)),
     ] {
         assert_eq!(json(&mika, line)["has_photo"], has_photo);
         until(line, || counted() == expected);

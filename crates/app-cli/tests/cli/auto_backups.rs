@@ -156,7 +156,7 @@ fn a_folder_that_is_gone_is_reported_and_never_made_again() {
     assert!(says(&mika, &["doctor"]).out.contains(warning));
 
     for _ in 0..2 {
-        let said = ok(&mika, &["backup", "--auto", "off"]);
+        let said = ok(&mika, &["backup", "--auto", "--undo"]);
         assert!(said.out.contains("automatic backups are off"));
     }
     assert_eq!(state(&mika), Value::Null);
@@ -212,7 +212,7 @@ fn slow_switching_on_again_keeps_the_key_and_mends_a_file_that_was_cut() {
     let (home, folder) = backed_up();
     let before = Vec::from_iter(files_in(&folder).into_keys());
     fs::write(&before[0], "").expect("cut");
-    ok(&home, &["backup", "--auto", "off"]);
+    ok(&home, &["backup", "--auto", "--undo"]);
     let disk = home.beside("disk");
     let said = sealed(&home, &["backup", "--auto", text(&disk)]);
     said.check(0, &["is on the same disk as your profile"]);

@@ -75,7 +75,7 @@ fn slow_the_quotas_that_the_user_has_set_survive_a_restore() {
 fn slow_a_lost_machine_comes_back_and_its_keys_are_shut_out() {
     let mika = Home::new();
     says(&mika, &["identity", "name", "mika"]).check(0, &[]);
-    says(&mika, &["topic", "create", "family", "--private"]).check(0, &[]);
+    says(&mika, &["topic", "create", "family"]).check(0, &[]);
     says(&mika, &["topic", "join", "lobby", "--public"]).check(0, &[]);
     says(&mika, &["post", "lobby", "hello", "--wait", "0"]).check(0, &[]);
     let node = up(&mika);
@@ -207,7 +207,7 @@ fn slow_own_kept_and_private_files_come_back_and_go_with_the_profile() {
     };
     let mika = Home::new();
     let ken = Home::new();
-    says(&ken, &["topic", "create", "family", "--private"]).check(0, &[]);
+    says(&ken, &["topic", "create", "family"]).check(0, &[]);
     let kens_node = up(&ken);
     let ticket = says(&ken, &["topic", "invite", "family"]).out;
     let mut accept = mika.kukuri(&["topic", "accept", "--yes", "-"]);
@@ -324,7 +324,7 @@ fn slow_a_backup_says_what_is_wrong_and_leaves_everything_as_it_is() {
 #[ignore = "starts the program: cargo xtask test slow"]
 fn slow_a_device_can_be_shut_out_later() {
     let old = Home::new();
-    says(&old, &["topic", "create", "family", "--private"]).check(0, &[]);
+    says(&old, &["topic", "create", "family"]).check(0, &[]);
     let file = back_up(&old, &[]);
     let new = Home::new();
     // Nobody can be asked, and nobody was named.
@@ -362,7 +362,7 @@ fn slow_a_device_can_be_shut_out_later() {
 #[ignore = "starts the program: cargo xtask test slow"]
 fn slow_a_restore_assumes_a_thief_unless_the_lost_device_was_wiped() {
     let old = Home::new();
-    says(&old, &["topic", "create", "family", "--private"]).check(0, &[]);
+    says(&old, &["topic", "create", "family"]).check(0, &[]);
     let file = back_up(&old, &[]);
     restore(&Home::new(), &file, &["--wiped"]).check(2, &["--lost"]);
     for (args, cure) in [
@@ -427,7 +427,11 @@ fn a_backup_of_the_first_version_opens_whole() {
     // The member key and the owner key came back, too.
     says(&home, &["topic", "invite", "family"]).check(0, &[]);
     let owner = home.beside("owner.key");
-    says_sealing(&home, &["topic", "owner", "family", "--to", path(&owner)]).check(0, &[]);
+    says_sealing(
+        &home,
+        &["topic", "owner", "family", "--output", path(&owner)],
+    )
+    .check(0, &[]);
 }
 
 /// The guide's "Sell a device", with a file from each of two devices and one of another person.
@@ -444,7 +448,7 @@ fn slow_a_device_is_sold_and_its_backup_has_the_files_of_all_devices() {
     let laptop = Home::new();
     let sold = Home::new();
     let ken = Home::new();
-    says(&laptop, &["topic", "create", "family", "--private"]).check(0, &[]);
+    says(&laptop, &["topic", "create", "family"]).check(0, &[]);
     let laptops_node = up(&laptop);
     pair_with(&laptop, &sold, &["--full"]);
     let ticket = says(&laptop, &["topic", "invite", "family"]).out;
@@ -501,7 +505,7 @@ fn slow_a_device_is_sold_and_its_backup_has_the_files_of_all_devices() {
 #[ignore = "starts the program: cargo xtask test slow"]
 fn slow_erasing_a_topic_counts_its_files_and_the_backup_that_has_them_stays() {
     let home = Home::new();
-    says(&home, &["topic", "create", "family", "--private"]).check(0, &[]);
+    says(&home, &["topic", "create", "family"]).check(0, &[]);
     let photo = home.beside("photo.bin");
     fs::write(&photo, bytes(3_000)).expect("written");
     let post = ["post", "family", "--wait", "0", "--attach", path(&photo)];
@@ -530,7 +534,7 @@ fn slow_erasing_a_topic_counts_its_files_and_the_backup_that_has_them_stays() {
 #[ignore = "starts the program: cargo xtask test slow"]
 fn slow_an_old_backup_is_checked_and_exported_without_a_trace_and_then_replaced() {
     let home = Home::new();
-    says(&home, &["topic", "create", "family", "--private"]).check(0, &[]);
+    says(&home, &["topic", "create", "family"]).check(0, &[]);
     let photo = home.beside("photo.bin");
     fs::write(&photo, bytes(3_000)).expect("written");
     let post = [
@@ -589,7 +593,7 @@ fn slow_an_old_backup_is_checked_and_exported_without_a_trace_and_then_replaced(
 #[ignore = "starts the program: cargo xtask test slow"]
 fn slow_a_short_passphrase_seals_nothing_new_and_still_replaces_its_backup() {
     let home = Home::new();
-    says(&home, &["topic", "create", "family", "--private"]).check(0, &[]);
+    says(&home, &["topic", "create", "family"]).check(0, &[]);
     let short = home.beside("short");
     write_private(&short, "elevenchars\n");
     let with_short = |args: &[&str]| {

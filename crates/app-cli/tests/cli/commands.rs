@@ -210,7 +210,7 @@ fn slow_muted_authors_are_not_shown() {
             scene.json(&["search", "hello"])["posts"],
             serde_json::json!([])
         );
-        assert_eq!(scene.json(&["unmute", &npub])["changed"], true);
+        assert_eq!(scene.json(&["mute", &npub, "--undo"])["changed"], true);
         let page = scene.json(&["read", "lobby"]);
         assert_eq!(page["posts"].as_array().map(Vec::len), Some(1));
     }

@@ -49,7 +49,7 @@ fn a_newcomer_waits_is_welcomed_and_is_hidden() {
         json!([]),
         "nobody was there to read a link"
     );
-    says(&ken, &["welcome", "birds", "you"]).check(9, &["only the founder"]);
+    says(&ken, &["approve", "birds", "you"]).check(9, &["only the founder"]);
 
     ok(&aoi, &["approve", "birds", "Ken"]);
     assert!(ok(&aoi, &["read", "birds"]).out.contains("a heron"));

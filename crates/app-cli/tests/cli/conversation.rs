@@ -433,25 +433,22 @@ fn slow_bookmarks_keep_posts_of_all_topics() {
     let foreign = strangers.post(1, "the kettle is in the shed");
     let foreign = foreign.id().to_string();
     for scene in strangers.scenes() {
-        let none = scene.run(&["bookmark", "list"]);
+        let none = scene.run(&["bookmark"]);
         none.check(0, &["you have no bookmarks"]);
-        scene
-            .run(&["bookmark", "remove", "last"])
-            .check(8, &["no bookmarks"]);
         let short = &foreign[..8];
-        let added = scene.json(&["bookmark", "add", "lobby", short]);
+        let added = scene.json(&["bookmark", "lobby", short]);
         assert_eq!(
             added,
             json!({ "bookmarked": true, "changed": true, "id": foreign })
         );
-        let again = scene.json(&["bookmark", "add", "lobby", "last"]);
+        let again = scene.json(&["bookmark", "lobby", "last"]);
         assert_eq!(again["changed"], false);
         scene.json(&["topic", "join", "cats"]);
         let own = scene.json(&["post", "cats", "三毛です", "--wait", "0"]);
-        scene.json(&["bookmark", "add", "cats", "last"]);
+        scene.json(&["bookmark", "cats", "last"]);
 
         let listed = |args: &[&str]| {
-            let list = scene.json(&[&["bookmark", "list"], args].concat());
+            let list = scene.json(&[&["bookmark"], args].concat());
             let list = list["bookmarks"].as_array().expect("a list").clone();
             let ids = list
                 .iter()
@@ -464,30 +461,28 @@ fn slow_bookmarks_keep_posts_of_all_topics() {
         assert_eq!(list[1]["post"]["author"]["name"], "Aya");
         assert_eq!(list[1]["post"]["bookmarked_at"], list[1]["at"]);
         assert_eq!(listed(&["--limit", "1"]).0, [id_of(&own)]);
-        let shown = words(&scene, &["bookmark", "list"]);
+        let shown = words(&scene, &["bookmark"]);
         let places = ["#lobby", "Aya", "kettle", "#cats", "三毛"].map(|word| shown.find(word));
         assert!(places.is_sorted() && places[0].is_some(), "{shown}");
 
         // A post that is deleted says so, and a topic that is left takes none away.
         scene.json(&["delete", "cats", "last", "--wait", "0"]);
-        scene
-            .run(&["bookmark", "add", "cats", id_of(&own)])
-            .check(0, &[]);
+        scene.run(&["bookmark", "cats", id_of(&own)]).check(0, &[]);
         scene.json(&["topic", "leave", "lobby"]);
-        let shown = words(&scene, &["bookmark", "list"]);
+        let shown = words(&scene, &["bookmark"]);
         assert!(shown.contains("deleted by its author"), "{shown}");
         assert!(shown.contains("the kettle is in the shed"), "{shown}");
         assert!(!shown.contains("三毛"), "{shown}");
 
-        let removed = scene.json(&["bookmark", "remove", "last"]);
+        let removed = scene.json(&["bookmark", "cats", id_of(&own), "--undo"]);
         assert_eq!(removed["id"], id_of(&own));
         scene
-            .run(&["bookmark", "add", "cats", id_of(&own)])
+            .run(&["bookmark", "cats", id_of(&own)])
             .check(8, &["deleted"]);
-        words(&scene, &["bookmark", "remove", short]);
+        words(&scene, &["bookmark", "lobby", short, "--undo"]);
         assert_eq!(listed(&[]).0, Vec::<String>::new());
         scene
-            .run(&["bookmark", "remove", short])
+            .run(&["bookmark", "lobby", short, "--undo"])
             .check(8, &["kukuri bookmark\n"]);
         let added = scene.json(&["bookmark", "lobby", "last"]);
         assert_eq!(scene.json(&["bookmark"])["bookmarks"][0]["id"], added["id"]);
@@ -495,7 +490,7 @@ fn slow_bookmarks_keep_posts_of_all_topics() {
         assert_eq!(removed["id"], added["id"]);
         assert_eq!(removed["bookmarked"], false);
         scene
-            .run(&["bookmark", "add", "lobby", "xyz"])
+            .run(&["bookmark", "lobby", "xyz"])
             .check(2, &["not the id of a message"]);
     }
 }
@@ -573,7 +568,7 @@ fn slow_a_post_is_quoted_and_shown_again() {
             .run(&["quote", "lobby", short, " "])
             .check(9, &["kukuri repost"]);
         // Nothing leaves a private topic.
-        scene.json(&["topic", "create", "team", "--private"]);
+        scene.json(&["topic", "create", "team"]);
         json(&["post", "team", "a surprise for Aya"]);
         let out = ["repost", "team", "last", "--into", "lobby", "--wait", "0"];
         scene

@@ -48,16 +48,16 @@ fn check_read_marks(laptop: &Home, phone: &Home) {
 /// A post that one keeps on a device is kept on the other, until it is removed on either.
 fn check_bookmarks(laptop: &Home, phone: &Home) {
     let kept = |home: &Home| {
-        let list = json_of(home, &["bookmark", "list"])["bookmarks"].clone();
+        let list = json_of(home, &["bookmark"])["bookmarks"].clone();
         let list = list.as_array().expect("a list").clone();
         let text = |one: &Value| one["post"]["event"]["content"].clone();
         list.iter().map(text).collect::<Vec<Value>>()
     };
-    says(laptop, &["bookmark", "add", "family", "last"]).check(0, &[]);
+    says(laptop, &["bookmark", "family", "last"]).check(0, &[]);
     until("the phone keeps it, too", || kept(phone) == ["from ken"]);
-    says(phone, &["bookmark", "remove", "last"]).check(0, &[]);
+    says(phone, &["bookmark", "family", "last", "--undo"]).check(0, &[]);
     until("it is removed on both", || kept(laptop).is_empty());
-    says(laptop, &["bookmark", "add", "family", "last"]).check(0, &[]);
+    says(laptop, &["bookmark", "family", "last"]).check(0, &[]);
     until("it is kept again", || kept(phone) == ["from ken"]);
 }
 
@@ -66,7 +66,7 @@ fn a_second_device_is_the_same_person_from_then_on() {
     let laptop = Home::new();
     let phone = Home::new();
     says(&laptop, &["identity", "name", "mika"]).check(0, &[]);
-    says(&laptop, &["topic", "create", "family", "--private"]).check(0, &[]);
+    says(&laptop, &["topic", "create", "family"]).check(0, &[]);
     says(&laptop, &["topic", "join", "lobby", "--public"]).check(0, &[]);
     let stranger = "1b84c5567b126440995d3ed5aaba0565d71e1834604819ff9c17f5e9d5dd078f";
     says(&laptop, &["mute", stranger]).check(0, &[]);
@@ -95,8 +95,8 @@ fn a_second_device_is_the_same_person_from_then_on() {
     says(&phone, &["topic", "join", "cats", "--public"]).check(0, &[]);
     says(&laptop, &["topic", "leave", "lobby"]).check(0, &[]);
     says(&laptop, &["mute", stranger, "--undo"]).check(0, &[]);
-    says(&laptop, &["topic", "create", "team", "--private"]).check(0, &[]);
-    says(&phone, &["topic", "create", "club", "--private"]).check(0, &[]);
+    says(&laptop, &["topic", "create", "team"]).check(0, &[]);
+    says(&phone, &["topic", "create", "club"]).check(0, &[]);
     says(&phone, &["identity", "name", "mika k"]).check(0, &[]);
     for home in [&laptop, &phone] {
         until("they have the same topics", || {
@@ -193,7 +193,7 @@ fn slow_a_device_is_not_added_by_wrong_input() {
 fn slow_a_limited_device_becomes_full_and_its_loss_needs_the_checklist() {
     let laptop = Home::new();
     let phone = Home::new();
-    says(&laptop, &["topic", "create", "family", "--private"]).check(0, &[]);
+    says(&laptop, &["topic", "create", "family"]).check(0, &[]);
     let _laptop = up(&laptop);
     pair(&laptop, &phone, "--limited");
     let passphrase = phone.passphrase();
@@ -246,10 +246,10 @@ fn slow_a_terminal_proposes_a_full_device_and_asks_about_its_loss() {
 
     let laptop = Home::new();
     let phone = Home::new();
-    says(&laptop, &["topic", "create", "family", "--private"]).check(0, &[]);
+    says(&laptop, &["topic", "create", "family"]).check(0, &[]);
     let _laptop = up(&laptop);
     let file = laptop.beside("ticket");
-    let mut terminal = Terminal::start(laptop.kukuri(&["device", "add", "--out"]).arg(&file));
+    let mut terminal = Terminal::start(laptop.kukuri(&["device", "add", "--output"]).arg(&file));
     terminal.wait_for("Add a full device? [Y/n] ");
     terminal.press("\r");
     terminal.wait_for("waiting for the other device");

@@ -17,7 +17,7 @@ fn names(home: &Home) -> Vec<String> {
 #[test]
 fn a_profile_goes_after_a_yes_and_the_files_of_the_user_stay() {
     let home = Home::new();
-    says(&home, &["topic", "create", "family", "--private"]).check(0, &[]);
+    says(&home, &["topic", "create", "family"]).check(0, &[]);
     let before = json_of(&home, &["identity", "show"]);
     let mut backup = home.kukuri(&["backup", "--passphrase-file"]);
     backup.arg(home.passphrase());
@@ -43,7 +43,7 @@ fn a_profile_goes_after_a_yes_and_the_files_of_the_user_stay() {
 fn slow_a_forgotten_passphrase_or_an_interruption_does_not_keep_a_profile() {
     for is_interrupted in [false, true] {
         let home = Home::new();
-        says(&home, &["topic", "create", "family", "--private"]).check(0, &[]);
+        says(&home, &["topic", "create", "family"]).check(0, &[]);
         if is_interrupted {
             fs::remove_file(home.path().join("vault")).expect("removed")
         } else {

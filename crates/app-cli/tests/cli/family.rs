@@ -35,7 +35,7 @@ pub fn ok(home: &Home, args: &[&str]) -> Said {
 /// Founds a private topic, and returns `id:` with its id.
 #[track_caller]
 pub fn create(home: &Home, name: &str) -> String {
-    id_of(&json_of(home, &["topic", "create", name, "--private"]))
+    id_of(&json_of(home, &["topic", "create", name]))
 }
 
 /// `id:` with the id of a topic in JSON.

@@ -19,7 +19,7 @@ fn text(path: &Path) -> &str {
 /// A home that owns the private topic `family`, with one entry in it.
 fn owner() -> Home {
     let home = Home::new();
-    says(&home, &["topic", "create", "family", "--private"]).check(0, &[]);
+    says(&home, &["topic", "create", "family"]).check(0, &[]);
     says(
         &home,
         &["kv", "put", "family", "door", "1234", "--wait", "0"],
@@ -133,7 +133,7 @@ fn slow_tickets_keys_and_reports_go_through_links_and_pipes() {
     let pipe = named_pipe(&home);
     let passphrase = home.passphrase();
     let commands: [(&[&str], &str); 3] = [
-        (&["topic", "invite", "family", "--out"], "kukuri1"),
+        (&["topic", "invite", "family", "--output"], "kukuri1"),
         (
             &[
                 "topic",
@@ -142,7 +142,7 @@ fn slow_tickets_keys_and_reports_go_through_links_and_pipes() {
                 "--passphrase-file",
                 text(&passphrase),
                 "--copy",
-                "--to",
+                "--output",
             ],
             "kukuriowner1",
         ),
@@ -173,14 +173,18 @@ fn slow_tickets_keys_and_reports_go_through_links_and_pipes() {
         write(Path::new("/dev/full")).check(7, &["make room"]);
     }
     // A key that cannot be read back is not deleted.
-    says(&home, &["topic", "owner", "family", "--to", "/dev/null"]).check(2, &["--copy"]);
+    says(
+        &home,
+        &["topic", "owner", "family", "--output", "/dev/null"],
+    )
+    .check(2, &["--copy"]);
     says_sealing(
         &home,
         &[
             "topic",
             "owner",
             "family",
-            "--to",
+            "--output",
             text(&home.beside("key")),
         ],
     )
@@ -207,7 +211,7 @@ fn slow_blanks_around_a_passphrase_get_a_hint_and_still_count() {
     says(&home, &["topic", "invite", "family"]).check(6, &["blanks", text(&home.passphrase())]);
 
     // A vault that was sealed with the blanks opens with them.
-    says(&new, &["topic", "create", "family", "--private"]).check(0, &[]);
+    says(&new, &["topic", "create", "family"]).check(0, &[]);
     assert_eq!(json_of(&new, &["topic", "invite", "family"])["once"], false);
 }
 
@@ -261,8 +265,11 @@ fn netns_a_full_disk_is_named_and_keeps_no_empty_file() {
     let stick = home.beside("stick");
     let file = home.beside("stick/file");
     for command in [
-        sealed(&home, &["topic", "owner", "family", "--to", text(&file)]),
-        home.kukuri(&["topic", "invite", "family", "--out", text(&file)]),
+        sealed(
+            &home,
+            &["topic", "owner", "family", "--output", text(&file)],
+        ),
+        home.kukuri(&["topic", "invite", "family", "--output", text(&file)]),
         home.kukuri(&["doctor", "--json", "--bundle", text(&file)]),
         sealed(&home, &["backup", text(&file)]),
     ] {
@@ -276,7 +283,7 @@ fn netns_a_full_disk_is_named_and_keeps_no_empty_file() {
             "topic",
             "owner",
             "family",
-            "--to",
+            "--output",
             text(&home.beside("key")),
         ],
     )

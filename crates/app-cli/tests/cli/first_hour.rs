@@ -116,8 +116,8 @@ fn slow_the_words_of_an_invite_stay_and_offline_members_lead_to_the_mailbox() {
     assert!(remedy.contains("kukuri topic mailbox"), "{remedy}");
 
     // Only the first private topic says it.
-    let create = |name| ok(&mika, &["topic", "create", name, "--private"]).err;
+    let create = |name| ok(&mika, &["topic", "create", name]).err;
     assert!(!create("club").contains("reviewed"));
-    let first = ok(&named("aoi"), &["topic", "create", "club", "--private"]);
+    let first = ok(&named("aoi"), &["topic", "create", "club"]);
     first.check(0, &["nobody outside has reviewed"]);
 }

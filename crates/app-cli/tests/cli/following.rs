@@ -208,7 +208,7 @@ fn slow_followers_go_on_in_a_recreated_topic() {
     let mut watch = start(&mika, "kv watch family");
     let mut follow = start(&mika, "read family --follow --limit 0");
 
-    ok(&mika, &["topic", "remake", "family"]);
+    ok(&mika, &["topic", "recreate", "family"]);
     write(&mika, "post family afterwards");
     write(&mika, "kv put family wifi afterwards");
     follow.wait_for("afterwards");
@@ -241,7 +241,7 @@ fn after_a_notice() -> (Home, String, (Home, Running)) {
     for running in [values, posts, kens_node] {
         running.stop();
     }
-    let remade = ok(&mika, &["topic", "remake", "family"]).out;
+    let remade = ok(&mika, &["topic", "recreate", "family"]).out;
     let (_, for_ken) = remade.split_once("for ken").expect("his invite");
     let invite = for_ken.lines().find(|line| line.starts_with("kukuri1"));
     ok(&mika, &["topic", "move", &old, "--stay"]);

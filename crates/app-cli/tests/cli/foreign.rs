@@ -140,7 +140,7 @@ fn foreign_device_pairs_and_backups_cross_both_ways() {
             "topic",
             "invite",
             "family",
-            "--out",
+            "--output",
             &invite.display().to_string(),
         ],
     );

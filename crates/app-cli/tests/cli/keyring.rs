@@ -146,7 +146,7 @@ fn keyring_holds_the_key_of_automatic_backups() {
             let [disk, passphrase] = [home.beside("disk"), home.passphrase()];
             fs::create_dir(&disk).expect("made");
             let [disk, passphrase] = [disk, passphrase].map(|path| path.display().to_string());
-            ok(&["topic", "create", "family", "--private"]);
+            ok(&["topic", "create", "family"]);
             ok(&["backup", "--auto", &disk, "--passphrase-file", &passphrase]);
             let state = || {
                 let status: Value = serde_json::from_str(&ok(&["status", "--json"])).expect("JSON");
@@ -156,7 +156,7 @@ fn keyring_holds_the_key_of_automatic_backups() {
 
             let mut node = Running::start(&mut with_keyring(&home, &["up"]));
             node.wait_for("Ctrl-C");
-            ok(&["topic", "create", "club", "--private"]);
+            ok(&["topic", "create", "club"]);
             until("the node has made the second", || {
                 let now = state();
                 now["made_at"] != first["made_at"] && now["is_complete"] == true

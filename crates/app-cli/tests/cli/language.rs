@@ -97,17 +97,17 @@ fn slow_errors_begin_with_their_meaning() {
 fn slow_an_error_of_a_command_is_headed_by_its_own_words() {
     let home = Home::new();
     in_english(&home, &["topic", "join", "lobby"]).check(0, &[]);
-    let args = ["bookmark", "remove", "last"];
-    in_english(&home, &args).check(8, &["error: you have no bookmarks\n"]);
+    let args = ["bookmark", "lobby", "last"];
+    in_english(&home, &args).check(8, &["error: there is no message in #lobby yet\n"]);
     in_japanese(&home, &args).check(
         8,
-        &["エラー: ブックマークはありません\n  you have no bookmarks\n"],
+        &["エラー: #lobby にはまだメッセージがありません\n  there is no message in #lobby yet\n"],
     );
     in_japanese(&home, &[&["--json"], &args[..]].concat()).check(
         8,
         &[
             r#""code":"no_event""#,
-            r#""message":"you have no bookmarks""#,
+            r#""message":"there is no message in #lobby yet""#,
         ],
     );
 }

@@ -13,7 +13,7 @@ use crate::{
 #[track_caller]
 fn move_key(home: &Home, topic: &str, file: &str) -> String {
     let file = home.beside(file).display().to_string();
-    says_sealing(home, &["topic", "owner", topic, "--to", &file]).check(0, &[]);
+    says_sealing(home, &["topic", "owner", topic, "--output", &file]).check(0, &[]);
     file
 }
 

@@ -230,14 +230,7 @@ fn slow_a_script_removes_a_server_without_giving_up_the_topic() {
 fn slow_leaving_warns_of_an_invite_that_waits_there() {
     let (mika, _mika) = owner();
     let _baba = member(&mika, "baba");
-    let from = [
-        "topic",
-        "create",
-        "family2",
-        "--private",
-        "--from",
-        "family",
-    ];
+    let from = ["topic", "create", "family2", "--from", "family"];
     ok(&mika, &from);
     let left = ok(&mika, &["topic", "leave", "family", "--yes"]);
     assert!(
@@ -258,7 +251,7 @@ fn slow_the_family_moves_after_the_theft_of_the_owners_laptop() {
     let mika = Home::new();
     with_backup(&mika, &["restore", "--lost", "all"], &laptop);
     let _mika = up(&mika);
-    let remade = ok(&mika, &["topic", "remake", "family"]).out;
+    let remade = ok(&mika, &["topic", "recreate", "family"]).out;
     let invite = remade.lines().find(|line| line.starts_with("kukuri1"));
     let (_, words) = remade.split_once("safety words: ").expect("words");
     let words = words.lines().next().expect("a line");
@@ -343,7 +336,7 @@ fn slow_a_move_forwards_messages_only_with_its_flag() {
             ok(home, &["post", "family", &format!("{name} {n}")]);
         }
     }
-    let remade = ok(&mika, &["topic", "remake", "family"]).out;
+    let remade = ok(&mika, &["topic", "recreate", "family"]).out;
     let move_over = |home, name: &str, flags: &[&str]| {
         let (_, theirs) = remade.split_once(&format!("for {name}")).expect("named");
         let invite = theirs.lines().find(|line| line.starts_with("kukuri1"));
@@ -372,7 +365,7 @@ fn slow_after_a_theft_a_public_topic_carries_a_request_only_with_its_flag() {
         ok(home, &["topic", "join", "lobby"]);
     }
     // A backup names its devices by its private topics.
-    ok(&laptop, &["topic", "create", "family", "--private"]);
+    ok(&laptop, &["topic", "create", "family"]);
     with_backup(&laptop, &["backup"], &laptop);
     let mika = Home::new();
     with_backup(&mika, &["restore", "--lost", "all"], &laptop);

@@ -101,7 +101,7 @@ fn a_mailbox_is_off_at_first_and_wrong_input_leaves_it_so() {
     for (line, code, part) in [
         ("family https://one.example", 2, "wss://relay.example"),
         ("family --drop a?b", 2, "wss://relay.example"),
-        ("family --on --off", 2, "cannot be used with"),
+        ("family --on --undo", 2, "cannot be used with"),
         ("family one.example --accept", 2, "cannot be used with"),
         ("nowhere", 8, "not joined"),
         ("lobby", 9, "is public"),
@@ -115,7 +115,7 @@ fn a_mailbox_is_off_at_first_and_wrong_input_leaves_it_so() {
         let args = Vec::from_iter(["topic", "mailbox"].into_iter().chain(line.split(' ')));
         says(&home, &args).check(code, &[part]);
     }
-    let off = ok(&home, &["topic", "mailbox", "family", "--off"]).out;
+    let off = ok(&home, &["topic", "mailbox", "family", "--undo"]).out;
     assert!(off.starts_with("#family: the mailbox is off\n"), "{off}");
     assert!(off.contains("kukuri topic mailbox family --on"), "{off}");
     assert_eq!(mailbox(&home)["relays"], json!([]));
@@ -250,7 +250,7 @@ fn slow_a_failing_mailbox_server_is_named_wherever_it_matters_and_never_in_a_rep
     let restore = ["restore", &file, "--passphrase-file", &passphrase];
     says(&Home::new(), &restore).check(0, &["#family keeps its mailbox on relay.local;"]);
 
-    let off = ok(&ken, &["topic", "mailbox", "family", "--off"]).out;
+    let off = ok(&ken, &["topic", "mailbox", "family", "--undo"]).out;
     assert!(off.starts_with("#family: the mailbox is off"), "{off}");
     assert!(!ok(&ken, &["status"]).out.contains("mailbox"));
 }

@@ -22,10 +22,7 @@ fn check_reserved_names_join_nothing(node: Node) {
     let home = named("mika");
     let _node = node.start(&home);
     let family = create(&home, "family");
-    ok(
-        &home,
-        &["topic", "create", "club", "--private", "--as", "choir"],
-    );
+    ok(&home, &["topic", "create", "club", "--as", "choir"]);
     ok(&home, &["topic", "rename", "choir", "band"]);
     for topic in ["family", "band"] {
         ok(&home, &["topic", "leave", topic]);

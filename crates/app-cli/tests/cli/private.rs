@@ -58,10 +58,7 @@ fn path(path: &Path) -> &str {
 #[test]
 fn three_people_share_a_private_topic_until_one_is_removed() {
     let mika = named("mika");
-    let created = run(
-        &mut mika.kukuri(&["topic", "create", "family", "--private"]),
-        "",
-    );
+    let created = run(&mut mika.kukuri(&["topic", "create", "family"]), "");
     created.check(0, &[]);
     assert!(created.out.contains("you own it"), "{created:?}");
     let mika = Person::up(mika);
@@ -130,7 +127,7 @@ fn three_people_share_a_private_topic_until_one_is_removed() {
             &["topic", "owner", "family", place, path(&file)],
         )
     };
-    owner("--to").check(0, &[]);
+    owner("--output").check(0, &[]);
     let add = ["topic", "admin", "add", "family", "aoi"];
     mika.says(&add)
         .check(9, &["needs the topic's owner key", "--from FILE"]);
@@ -202,8 +199,7 @@ fn three_people_share_a_private_topic_until_one_is_removed() {
 #[ignore = "starts the program: cargo xtask test slow"]
 fn slow_the_owners_file_alone_brings_a_topic_to_a_clean_machine() {
     let mika = Person::up(named("mika"));
-    mika.says(&["topic", "create", "family", "--private"])
-        .check(0, &[]);
+    mika.says(&["topic", "create", "family"]).check(0, &[]);
     let ticket = mika.says(&["topic", "invite", "family"]).out;
     let ken = Person::up(named("ken"));
     run(
@@ -217,7 +213,7 @@ fn slow_the_owners_file_alone_brings_a_topic_to_a_clean_machine() {
     let file = new.beside("owner.key");
     says_sealing(
         &mika.home,
-        &["topic", "owner", "family", "--to", path(&file)],
+        &["topic", "owner", "family", "--output", path(&file)],
     )
     .check(0, &[]);
     drop(mika);
@@ -250,8 +246,7 @@ fn slow_the_owners_file_alone_brings_a_topic_to_a_clean_machine() {
 #[ignore = "starts the program: cargo xtask test slow"]
 fn slow_a_revoked_ticket_lets_nobody_in() {
     let mika = Person::up(named("mika"));
-    mika.says(&["topic", "create", "family", "--private"])
-        .check(0, &[]);
+    mika.says(&["topic", "create", "family"]).check(0, &[]);
     assert!(
         mika.says(&["topic", "list"])
             .out
@@ -276,8 +271,7 @@ fn slow_a_revoked_ticket_lets_nobody_in() {
 #[ignore = "starts the program: cargo xtask test slow"]
 fn slow_a_ticket_for_one_lets_no_second_person_in() {
     let mika = Person::up(named("mika"));
-    mika.says(&["topic", "create", "family", "--private"])
-        .check(0, &[]);
+    mika.says(&["topic", "create", "family"]).check(0, &[]);
     let ticket = mika.says(&["topic", "invite", "family", "--once"]).out;
     let accept = || {
         run(
@@ -296,7 +290,7 @@ fn slow_a_ticket_for_one_lets_no_second_person_in() {
 #[ignore = "starts the program: cargo xtask test slow"]
 fn slow_the_others_hear_of_somebody_who_leaves_without_a_node() {
     let mika = named("mika");
-    let create = ["topic", "create", "family", "--private"];
+    let create = ["topic", "create", "family"];
     run(&mut mika.kukuri(&create), "").check(0, &[]);
     let mika = Person::up(mika);
     let invited = mika.says(&["topic", "invite", "family"]);
@@ -339,8 +333,7 @@ fn slow_a_ticket_is_never_an_argument_and_says_what_is_wrong_with_it() {
 #[ignore = "starts the program: cargo xtask test slow"]
 fn slow_a_post_that_arrives_after_the_removal_of_its_author_is_marked() {
     let mika = Person::up(named("mika"));
-    mika.says(&["topic", "create", "family", "--private"])
-        .check(0, &[]);
+    mika.says(&["topic", "create", "family"]).check(0, &[]);
     until_the_next_second();
     let ticket = mika.says(&["topic", "invite", "family"]).out;
     let [ken, aoi] = ["ken", "aoi"].map(|name| {

@@ -213,7 +213,7 @@ const ANSWERS: [(&[&str], &str); 9] = [
     (&["topic", "list", "--json"], "topics.json"),
     (&["read", "shed", "--json"], "read-shed.json"),
     (&["read", "family", "--json"], "read-family.json"),
-    (&["bookmark", "list", "--json"], "bookmarks.json"),
+    (&["bookmark", "--json"], "bookmarks.json"),
     (&["kv", "export", "shed"], "kv-shed.jsonl"),
     (&["kv", "export", "family"], "kv-family.jsonl"),
     (

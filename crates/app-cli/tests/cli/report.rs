@@ -184,7 +184,7 @@ fn a_report_names_nobody_and_nothing() {
     let mut node = Running::start(&mut marked(&home, &["up"]));
     node.wait_for("Ctrl-C stops the node");
     for args in [
-        &["topic", "create", PRIVATE_TOPIC, "--private"][..],
+        &["topic", "create", PRIVATE_TOPIC][..],
         &["post", TOPIC, POST, "--wait", "0"],
         &["kv", "put", TOPIC, KEY, VALUE],
     ] {

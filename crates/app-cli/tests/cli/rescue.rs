@@ -19,7 +19,7 @@ fn database(home: &Home) -> PathBuf {
 /// The owner of #family with a post and its file, whose node does not run.
 fn owner_with_a_photo() -> Home {
     let home = Home::new();
-    ok(&home, &["topic", "create", "family", "--private"]);
+    ok(&home, &["topic", "create", "family"]);
     let photo = home.beside("photo.bin");
     fs::write(&photo, PHOTO).expect("written");
     let mut post = home.kukuri(&["post", "family", "look", "--wait", "0", "--attach"]);

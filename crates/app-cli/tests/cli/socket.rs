@@ -72,7 +72,7 @@ fn author(home: &Home) -> Value {
 fn a_script_makes_a_backup_that_restores() {
     let laptop = Home::new();
     let new = Home::new();
-    says(&laptop, &["topic", "create", "family", "--private"]).check(0, &[]);
+    says(&laptop, &["topic", "create", "family"]).check(0, &[]);
     let _node = up(&laptop);
     let mut released = Script::subscribed(&laptop, &json!({}));
     let mut script = Script::subscribed(&laptop, &json!({ "operations": true }));
@@ -107,7 +107,7 @@ fn a_script_makes_a_backup_that_restores() {
 fn slow_a_script_adds_a_device_or_cancels_that() {
     let laptop = Home::new();
     let phone = Home::new();
-    says(&laptop, &["topic", "create", "family", "--private"]).check(0, &[]);
+    says(&laptop, &["topic", "create", "family"]).check(0, &[]);
     let _node = up(&laptop);
     let mut script = Script::subscribed(&laptop, &json!({ "operations": true }));
     let first = script.call("pairing.start", &json!({})).expect("a ticket");

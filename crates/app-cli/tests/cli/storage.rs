@@ -309,7 +309,7 @@ fn netns_topics_are_left_and_erased_on_a_full_disk() {
         remove.arg(disk.home.path().join("kukuri.db-spare"));
         run(&mut disk.inside(&remove), "").check(0, &[]);
         disk.remount("size=16m");
-        say(&["topic", "create", "family", "--private"]).check(0, &[]);
+        say(&["topic", "create", "family"]).check(0, &[]);
         say(&["post", "family", "stays", "--wait", "0"]).check(0, &[]);
         let _node = has_node.then(|| {
             let mut node = Running::start(&mut kukuri(&["up"]));

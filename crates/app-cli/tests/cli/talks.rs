@@ -77,7 +77,7 @@ fn two_people_talk_and_a_third_sees_nothing_of_it() {
     until("aoi knows ken by name", || {
         says(&aoi, &["mute", "ken"]).code == Some(0)
     });
-    says(&aoi, &["unmute", "ken"]).check(0, &[]);
+    says(&aoi, &["mute", "ken", "--undo"]).check(0, &[]);
 
     let asked = says(&aoi, &["talk", "ken"]);
     asked.check(0, &[]);
@@ -238,7 +238,7 @@ fn slow_a_topic_that_is_founded_anew_invites_everybody_who_was_there() {
     until("mika knows aoi by name", || {
         says(&mika, &["mute", "aoi"]).code == Some(0)
     });
-    says(&mika, &["unmute", "aoi"]).check(0, &[]);
+    says(&mika, &["mute", "aoi", "--undo"]).check(0, &[]);
 
     let create = [
         "topic",
@@ -313,7 +313,7 @@ fn slow_a_topic_keeps_its_spelling_and_a_post_says_which_people_have_it() {
     let (aoi, _aoi) = person("aoi", &[]);
     let (ken, _ken) = person("ken", &[peer_of(&aoi)]);
     let family = "Kitamura Family";
-    let made = says(&aoi, &["topic", "create", family, "--private"]).out;
+    let made = says(&aoi, &["topic", "create", family]).out;
     assert!(made.contains(r#"topic invite "kitamura family""#), "{made}");
     let alone = json_of(&aoi, &["post", family, "dinner at six"]);
     let delivery = |reach, n| json!({ "reach": reach, "confirmed": n, "people": n, "files_unconfirmed_since": null });

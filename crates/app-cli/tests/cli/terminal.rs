@@ -346,11 +346,7 @@ fn slow_posts_are_answered_reacted_to_searched_and_taken_back_in_the_chat() {
 #[ignore = "starts the program: cargo xtask test slow"]
 fn slow_the_prompt_of_the_shell_says_that_a_topic_is_private() {
     let home = Home::new();
-    run(
-        &mut home.kukuri(&["topic", "create", "family", "--private"]),
-        "",
-    )
-    .check(0, &[]);
+    run(&mut home.kukuri(&["topic", "create", "family"]), "").check(0, &[]);
     let mut terminal = Terminal::start_as("dumb", &mut home.kukuri(&["shell", "family"]));
     terminal.wait_for("#family (private)> ");
     terminal.press("exit\n");
@@ -361,7 +357,7 @@ fn slow_the_prompt_of_the_shell_says_that_a_topic_is_private() {
 #[ignore = "starts the program: cargo xtask test slow"]
 fn slow_a_private_topic_can_be_left_in_the_chat() {
     let home = Home::new();
-    let create = ["topic", "create", "family", "--private"];
+    let create = ["topic", "create", "family"];
     run(&mut home.kukuri(&create), "").check(0, &[]);
     let mut command = home.kukuri(&["join", "family"]);
     let mut terminal = Terminal::start(command.env("NO_COLOR", "1"));

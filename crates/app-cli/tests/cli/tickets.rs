@@ -7,7 +7,7 @@ use crate::program::{Home, Said, json_of, run, says, says_sealing, up};
 /// A home with the private topic `family`, and everything that `topic invite` prints for it.
 fn inviter() -> (Home, Said) {
     let home = Home::new();
-    says(&home, &["topic", "create", "family", "--private"]).check(0, &[]);
+    says(&home, &["topic", "create", "family"]).check(0, &[]);
     let invite = says(&home, &["topic", "invite", "family", "--qr"]);
     invite.check(0, &[]);
     (home, invite)
@@ -60,7 +60,11 @@ fn slow_a_secret_in_the_wrong_place_is_named_and_never_repeated() {
     let ticket = invite.out.trim();
     let file = aoi.beside("key");
     let path = file.to_string_lossy();
-    says_sealing(&aoi, &["topic", "owner", "family", "--copy", "--to", &path]).check(0, &[]);
+    says_sealing(
+        &aoi,
+        &["topic", "owner", "family", "--copy", "--output", &path],
+    )
+    .check(0, &[]);
     let key = fs::read_to_string(&file).expect("a key");
     let other = says(&aoi, &["topic", "invite", "family"]).out;
     let sentence = format!("Here: <{ticket}>.");
@@ -102,7 +106,7 @@ fn slow_a_secret_in_the_wrong_place_is_named_and_never_repeated() {
         ),
         (&["read", &ticket[..64]], "", 2, "kukuri topic accept"),
         (
-            &["topic", "create", &key[..64], "--private"],
+            &["topic", "create", &key[..64]],
             "",
             2,
             "kukuri topic owner",
@@ -126,7 +130,13 @@ fn slow_a_secret_in_the_wrong_place_is_named_and_never_repeated() {
 fn slow_an_owner_key_comes_back_from_a_mail() {
     let (aoi, _) = inviter();
     let file = aoi.beside("key");
-    let to = ["topic", "owner", "family", "--to", &file.to_string_lossy()];
+    let to = [
+        "topic",
+        "owner",
+        "family",
+        "--output",
+        &file.to_string_lossy(),
+    ];
     says(&aoi, &to).check(6, &["--passphrase-file"]);
     says_sealing(&aoi, &to).check(0, &[]);
     let key = fs::read_to_string(&file).expect("a key");

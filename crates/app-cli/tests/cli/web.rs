@@ -89,7 +89,7 @@ impl Browser {
         let mut stream = TcpStream::connect(&*address).expect("it listens");
         let request = format!(
             "POST {path} HTTP/1.1\r\nHost: {address}\r\nCookie: {cookie}\r\nConnection: close\r\n\
-             Authorization: Bearer {token}\r\nContent-Length: {}\r\n\r\n{body}",
+             Kukuri-Token: {token}\r\nContent-Length: {}\r\n\r\n{body}",
             body.len()
         );
         stream.write_all(request.as_bytes()).expect("it reads");

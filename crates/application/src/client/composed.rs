@@ -1,6 +1,6 @@
 //! Methods of the client that are built from other requests, such as following a topic or importing values.
 //!
-//! They run in the caller's process, wherever the node runs, so they also work with a node that runs an older version.
+//! They run in the caller's process, wherever the node runs.
 //! The small ones are in this file, and each larger one has a module.
 
 pub(super) mod alerts;

@@ -16,8 +16,7 @@
 //! A use case that takes the client's [`Scope`] can leave out the unapproved people of a moderated topic. In that
 //! scope, every answer also passes through `screening`, so a new type of answer must be listed there.
 //!
-//! A method that is marked `(client)` consists of other requests. It runs in the caller's process, so it also works
-//! with a node that runs an older version.
+//! A method that is marked `(client)` consists of other requests. It runs in the caller's process.
 //!
 //! The rows use the code's names (see `docs/glossary.md`):
 //!

@@ -165,8 +165,8 @@ impl Doctor {
                 run.check(CheckName::Members, members).await?;
             }
         }
-        // The mailboxes are reported under `PrivateTopics`, because a client of an older version cannot read a check
-        // with a new name.
+        // The mailboxes are reported under `PrivateTopics`, because a client of 0.5.0 cannot read a check with a new
+        // name.
         for outcome in self.judge_mailboxes(node).await {
             run.check(CheckName::PrivateTopics, async { outcome })
                 .await?;
@@ -245,7 +245,7 @@ impl Doctor {
         run: &mut Run<impl FnMut(&CheckView) -> Result<(), E>>,
         node: Option<&Node>,
     ) -> Result<(), E> {
-        run.check(CheckName::Clock, network::clock(self, node))
+        run.check(CheckName::Clock, async { network::clock(self, node) })
             .await?;
         run.check(CheckName::Port, network::port(self, node))
             .await?;

@@ -302,7 +302,7 @@ impl ProviderTopic {
             ..StoredGroup::new(group)
         };
         let roster = Roster::stored(stored, now).ok_or_else(invalid)?;
-        // A provider that runs an older version also replies to a device that it has removed.
+        // Do not rely on the provider to refuse a device that it has removed.
         if !roster.state.places.iter().any(|one| one.device == device) {
             return Err(PairingProblem::HostRefused.into());
         }

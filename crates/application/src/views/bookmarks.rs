@@ -3,7 +3,7 @@
 use kukuri_domain::{EventId, TopicId, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
 
-use super::{PostView, json, topics};
+use super::{PostView, json};
 use crate::ports::StoredBookmark;
 
 /// A bookmarked post.
@@ -13,7 +13,6 @@ pub struct BookmarkView {
     /// In which topic, which may have been left.
     pub topic: TopicName,
     /// The id of that topic.
-    #[serde(default = "topics::unknown_id")]
     pub topic_id: TopicId,
     /// The id of the post.
     pub id: EventId,

@@ -9,7 +9,7 @@ use std::iter::successors;
 use kukuri_domain::{EventId, TopicId, TopicName, UnixMs, circle::CircleRole};
 use serde::{Deserialize, Serialize};
 
-use super::{AuthorView, PostView, TopicView, json, topics};
+use super::{AuthorView, PostView, TopicView, json};
 use crate::ports::{InboxItem, InboxReason};
 
 /// Something in the inbox.
@@ -19,7 +19,6 @@ pub struct InboxItemView {
     /// In which topic.
     pub topic: TopicName,
     /// The id of that topic.
-    #[serde(default = "topics::unknown_id")]
     pub topic_id: TopicId,
     /// Why it is there.
     pub reason: InboxReason,
@@ -90,7 +89,6 @@ pub struct RequestView {
     /// The topic that both share, through which it came.
     pub topic: TopicName,
     /// The id of that topic.
-    #[serde(default = "topics::unknown_id")]
     pub topic_id: TopicId,
     /// The name of the topic to join; `None` for a direct message.
     pub invited_to: Option<TopicName>,

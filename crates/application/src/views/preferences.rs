@@ -3,7 +3,7 @@
 use kukuri_domain::{TopicId, TopicName, UnixMs, topic::Visibility};
 use serde::{Deserialize, Serialize};
 
-use super::{PostView, json, topics};
+use super::{PostView, json};
 
 /// Which posts of a topic cause a notification.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -58,7 +58,6 @@ pub struct NotificationView {
     /// The post.
     pub post: PostView,
     /// The id of its topic.
-    #[serde(default = "topics::unknown_id")]
     pub topic_id: TopicId,
     /// The title of its topic.
     #[serde(default)]

@@ -218,8 +218,3 @@ pub struct UndeliveredView {
     /// How many messages, values and other changes from this device no other device is known to have.
     pub count: u64,
 }
-
-/// The placeholder for an id that a node of an earlier version does not send.
-pub(super) fn unknown_id() -> TopicId {
-    TopicId([0; 32])
-}

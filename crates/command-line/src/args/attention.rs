@@ -70,10 +70,8 @@ pub struct MarkUnreadArgs {
 
 pub(super) const TOPIC_MUTE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "A muted topic still gets its messages, but notifies you on none of your devices. Nobody else is told.\n\
-         A device with version 0.4.0 ignores a mute that has an end.",
-        "ミュート中もメッセージは届きますが、自分のどのデバイスにも通知されません。ほかの人には伝わりません。\n\
-         バージョン 0.4.0 のデバイスでは、期間を決めたミュートは効きません。",
+        "A muted topic still gets its messages, but notifies you on none of your devices. Nobody else is told.",
+        "ミュート中もメッセージは届きますが、自分のどのデバイスにも通知されません。ほかの人には伝わりません。",
     ),
     Examples(&[
         "kukuri topic join lobby",

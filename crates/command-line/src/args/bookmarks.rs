@@ -1,6 +1,6 @@
 //! `kukuri bookmark`, as types. Parsing and help only.
 
-use clap::{Args, Subcommand};
+use clap::Args;
 use kukuri_terminal::language::pick;
 
 use super::{
@@ -37,37 +37,7 @@ pub struct BookmarkArgs {
     #[arg(help = pick("Remove the bookmark", "ブックマークから外す"))]
     #[arg(long, requires = "id")]
     pub undo: bool,
-    /// The length of the list.
-    #[command(flatten)]
-    pub list: ListArgs,
-    /// A released spelling.
-    #[command(subcommand)]
-    pub command: Option<BookmarkCommand>,
-}
-
-/// What the list takes.
-#[derive(Debug, Args)]
-pub struct ListArgs {
     #[arg(help = pick("How many of the newest to list", "表示する件数（新しい順）"))]
     #[arg(long, value_name = "N", default_value_t = 20, value_parser = clap::value_parser!(u32).range(1..=1000))]
     pub limit: u32,
-}
-
-/// The released spellings of `kukuri bookmark`, which the help does not show.
-#[derive(Debug, Subcommand)]
-pub enum BookmarkCommand {
-    #[command(hide = true, about = pick("Bookmark a message", "メッセージをブックマークする"))]
-    Add {
-        #[arg(help = shared::topic())]
-        topic: String,
-        #[arg(help = shared::post())]
-        id: String,
-    },
-    #[command(hide = true, about = pick("List your bookmarks", "ブックマークの一覧を表示する"))]
-    List(ListArgs),
-    #[command(hide = true, about = pick("Remove a bookmark", "ブックマークから外す"))]
-    Remove {
-        #[arg(help = shared::post())]
-        id: String,
-    },
 }

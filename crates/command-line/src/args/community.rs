@@ -92,7 +92,7 @@ pub struct FounderArgs {
         "Follow no founder, and see everybody's messages again",
         "創設者を選ぶのをやめ、全員のメッセージをまた表示する",
     ))]
-    #[arg(long = "undo", alias = "none")]
+    #[arg(long = "undo")]
     pub none: bool,
     #[arg(help = pick(
         "Do not ask. With --me, only the members of an earlier community are approved",

@@ -131,7 +131,7 @@ pub enum DeviceCommand {
             "Write the code into this new file, which only you can read",
             "コードを、自分だけが読める新しいファイルに書く",
         ))]
-        #[arg(long = "output", short, alias = "out", value_name = "FILE")]
+        #[arg(long = "output", short, value_name = "FILE")]
         out: Option<PathBuf>,
     },
     #[command(about = pick(

@@ -159,7 +159,7 @@ pub struct PhotoArgs {
     #[arg(required_unless_present = "remove")]
     pub file: Option<PathBuf>,
     #[arg(help = pick("Remove the photo", "写真を外す"))]
-    #[arg(long = "undo", alias = "remove", conflicts_with = "file")]
+    #[arg(long = "undo", conflicts_with = "file")]
     pub remove: bool,
 }
 

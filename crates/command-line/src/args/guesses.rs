@@ -8,7 +8,7 @@ use kukuri_domain::words;
 use kukuri_node::{Code, Failure};
 
 /// Words of other messengers, with the English and the Japanese hint.
-const GUESSES: [(&[&str], &str, &str); 5] = [
+const GUESSES: [(&[&str], &str, &str); 6] = [
     (
         &["send", "message", "msg"],
         "send a message: kukuri post TOPIC TEXT",
@@ -28,6 +28,11 @@ const GUESSES: [(&[&str], &str, &str); 5] = [
         &["invite"],
         "invite somebody to a private topic: kukuri topic invite TOPIC; to a public one: kukuri topic link TOPIC",
         "非公開トピックに招待するには: kukuri topic invite TOPIC、公開トピックなら: kukuri topic link TOPIC",
+    ),
+    (
+        &["unmute", "unblock"],
+        "show somebody's messages again: kukuri mute PERSON --undo",
+        "ミュートを解除するには: kukuri mute PERSON --undo",
     ),
     (
         &["ban", "kick", "block"],

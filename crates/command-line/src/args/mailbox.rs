@@ -57,7 +57,7 @@ pub struct MailboxArgs {
     #[arg(long)]
     pub dismiss: bool,
     #[arg(help = pick("Stop using all servers", "すべてのサーバーを使うのをやめる"))]
-    #[arg(long = "undo", alias = "off")]
+    #[arg(long = "undo")]
     pub off: bool,
     #[arg(help = pick(
         "Undo what the browser with this id has changed here; `kukuri web remove` prints the command",

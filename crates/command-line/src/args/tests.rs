@@ -149,39 +149,6 @@ fn the_global_options_come_last_under_their_heading() {
 }
 
 #[test]
-fn a_released_spelling_means_the_same_and_is_not_shown() {
-    let parsed = |line: &str| {
-        let words = std::iter::once("kukuri").chain(line.split(' '));
-        format!("{:?}", Cli::try_parse_from(words).expect(line))
-    };
-    let page = reference();
-    for (command, old, new) in [
-        ("identity photo", "--remove", "--undo"),
-        ("topic photo a", "--remove", "--undo"),
-        ("topic founder a", "--none", "--undo"),
-        ("topic mailbox a", "--off", "--undo"),
-        ("topic invite a", "--out x", "--output x"),
-        ("device add", "--out x", "-o x"),
-        ("topic owner a", "--to owner.key", "--output owner.key"),
-    ] {
-        assert_eq!(
-            parsed(&format!("{command} {old}")),
-            parsed(&format!("{command} {new}"))
-        );
-        assert!(!page.contains(old), "{old}");
-    }
-    for old in [
-        "--out ",
-        "--private",
-        "unmute",
-        "--auto off",
-        "bookmark add",
-    ] {
-        assert!(!page.contains(old), "{old}");
-    }
-}
-
-#[test]
 fn what_people_try_is_understood() {
     for words in [
         &["topics"][..],

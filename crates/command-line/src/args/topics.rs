@@ -187,9 +187,6 @@ pub enum TopicCommand {
             "トピックの名前。# はあってもなくてもよい",
         ))]
         name: String,
-        // Released versions demanded it.
-        #[arg(long = "private", hide = true)]
-        _private: bool,
         #[arg(help = pick(
             "Invite everybody who is in this topic",
             "このトピックにいる全員を招待する",
@@ -307,7 +304,7 @@ pub enum TopicCommand {
         "Recreate a private topic after its owner key was stolen, with an invite for each member",
         "所有者の鍵を盗まれた非公開トピックを作り直し、メンバーごとの招待を表示する",
     ))]
-    #[command(name = "recreate", alias = "remake", after_help = REMAKE_EXAMPLES)]
+    #[command(name = "recreate", after_help = REMAKE_EXAMPLES)]
     Remake(RemakeArgs),
     #[command(about = pick(
         "Move to a private topic that its owner has recreated",
@@ -410,7 +407,7 @@ pub struct InviteArgs {
         "Write the invite into this new file, which only you can read",
         "招待を、自分だけが読める新しいファイルに書く",
     ))]
-    #[arg(long = "output", short, alias = "out", value_name = "FILE")]
+    #[arg(long = "output", short, value_name = "FILE")]
     pub out: Option<PathBuf>,
 }
 
@@ -458,7 +455,6 @@ pub struct OwnerArgs {
     #[arg(
         long = "output",
         short = 'o',
-        alias = "to",
         value_name = "FILE",
         required_unless_present_any = ["from", "returns", "alone"],
         conflicts_with = "from"

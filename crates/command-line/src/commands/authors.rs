@@ -46,7 +46,7 @@ pub async fn mute(
             ));
         }
         console.answer(&answer, |_| lines.join("\n"))?;
-        // The node of an earlier release has no files.
+        // The mute has succeeded, so a failure here only loses the hint.
         let usage = client.file_usage().await.unwrap_or_default();
         if !forgets_files && usage.bytes > usage.own_bytes {
             console.remark(&say!(

@@ -61,15 +61,7 @@ pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Fail
         });
     }
     let file = match (&options.auto, &options.file) {
-        // Released versions had the folder `off` in place of the flag.
-        (Some(folder), _)
-            if options.undo
-                || folder
-                    .as_deref()
-                    .is_some_and(|it| is_word(&it.to_string_lossy(), "off")) =>
-        {
-            return automatic::switch_off(&place, console).await;
-        }
+        (Some(_), _) if options.undo => return automatic::switch_off(&place, console).await,
         (Some(None), _) => {
             let message = words!("--auto needs a folder", "--auto にはフォルダーが必要です");
             return Err(Failure::new(Code::Usage, message).hint(

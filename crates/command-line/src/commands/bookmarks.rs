@@ -1,7 +1,7 @@
 //! `kukuri bookmark`
 
-use kukuri_domain::{EventId, TopicRef, words};
-use kukuri_node::{Client, Code, Failure, client::BookmarkQuery};
+use kukuri_domain::TopicRef;
+use kukuri_node::{Failure, client::BookmarkQuery};
 use kukuri_terminal::{
     language::say,
     references::{PostName, learn, post_ref},
@@ -11,18 +11,14 @@ use kukuri_wiring::Need;
 use serde_json::json;
 
 use super::with_client;
-use crate::args::{BookmarkArgs, BookmarkCommand, ProfileArgs};
+use crate::args::{BookmarkArgs, ProfileArgs};
 
 /// `kukuri bookmark`
 pub async fn run(args: &ProfileArgs, options: &BookmarkArgs) -> Result<(), Failure> {
-    let post = options.topic.as_deref().zip(options.id.as_deref());
-    match (&options.command, post) {
-        (None, Some((topic, id))) if options.undo => remove(args, Some(topic), id).await,
-        (None, Some((topic, id))) => add(args, topic, id).await,
-        (None, None) => list(args, options.list.limit).await,
-        (Some(BookmarkCommand::Add { topic, id }), _) => add(args, topic, id).await,
-        (Some(BookmarkCommand::List(options)), _) => list(args, options.limit).await,
-        (Some(BookmarkCommand::Remove { id }), _) => remove(args, None, id).await,
+    match options.topic.as_deref().zip(options.id.as_deref()) {
+        Some((topic, id)) if options.undo => remove(args, topic, id).await,
+        Some((topic, id)) => add(args, topic, id).await,
+        None => list(args, options.limit).await,
     }
 }
 
@@ -57,16 +53,15 @@ async fn add(args: &ProfileArgs, topic: &str, id: &str) -> Result<(), Failure> {
     .await
 }
 
-/// An id needs no topic, which may have been erased. Without a topic, `last` is the latest bookmark.
-async fn remove(args: &ProfileArgs, topic: Option<&str>, id: &str) -> Result<(), Failure> {
-    let topic: Option<TopicRef> = topic.map(str::parse).transpose()?;
+/// An id is not looked up in its topic, which may have been erased.
+async fn remove(args: &ProfileArgs, topic: &str, id: &str) -> Result<(), Failure> {
+    let topic: TopicRef = topic.parse()?;
     let id = post_ref(id)?;
     with_client(args, Need::Note, async |access, console| {
         let client = access.client();
-        let id = match (id, &topic) {
-            (PostName::Id(id), _) => id,
-            (last, Some(topic)) => last.found(client, topic, None).await?.event.id().into(),
-            (PostName::Last, None) => newest(client).await?.into(),
+        let id = match id {
+            PostName::Id(id) => id,
+            PostName::Last => id.found(client, &topic, None).await?.event.id().into(),
         };
         let id = client.remove_bookmark(id).await?;
         let answer = json!({ "bookmarked": false, "changed": true, "id": id });
@@ -79,22 +74,6 @@ async fn remove(args: &ProfileArgs, topic: Option<&str>, id: &str) -> Result<(),
         })
     })
     .await
-}
-
-/// The bookmark that was made last.
-async fn newest(client: &Client) -> Result<EventId, Failure> {
-    let query = BookmarkQuery {
-        limit: 1,
-        before: None,
-    };
-    let newest = client.bookmarks(query).await?.into_iter().next();
-    let newest = newest.map(|bookmark| bookmark.id);
-    newest.ok_or_else(|| {
-        Failure::new(
-            Code::NoEvent,
-            words!("you have no bookmarks", "ブックマークはありません"),
-        )
-    })
 }
 
 async fn list(args: &ProfileArgs, limit: u32) -> Result<(), Failure> {

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use kukuri_application::{
     catalogue::problems::CommunityProblem,
-    views::{AuthorView, TopicView, WaitingView},
+    views::{AuthorView, FounderView, TopicView, WaitingView},
 };
 use kukuri_domain::{
     AuthorId, TopicRef, circle::Word, limits::PAGE_DESCRIPTION_CHARS_MAX, topic::Visibility, words,
@@ -79,7 +79,8 @@ pub async fn founder(args: &ProfileArgs, options: &FounderArgs) -> Result<(), Fa
         let Some(founder) = &view.founder else {
             console.answer(&view, |view| lines::without_founder(&view.name))?;
             if !options.none && view.visibility == Visibility::Public {
-                suggest_founders(client, console, &view).await;
+                let founders = client.founders(&view.named()).await?;
+                suggest_founders(client, console, &view, &founders);
             }
             return Ok(());
         };
@@ -158,11 +159,9 @@ async fn choose_writers(
 }
 
 /// Names the founders whom the user could follow, or else says how to become one.
-async fn suggest_founders(client: &Client, console: Console, view: &TopicView) {
-    // The node of an earlier release lists none.
-    let founders = client.founders(&view.named()).await.unwrap_or_default();
+fn suggest_founders(client: &Client, console: Console, view: &TopicView, founders: &[FounderView]) {
     let topic = argument(&view.name);
-    let key = match founders.as_slice() {
+    let key = match founders {
         [] => {
             return console.remark(&say!(
                 "Nobody has announced a community here. To start one: kukuri topic founder {topic} --me",
@@ -173,7 +172,7 @@ async fn suggest_founders(client: &Client, console: Console, view: &TopicView) {
         [only] => only.author.pubkey.short(),
         _ => say!("KEY", "鍵"),
     };
-    console.remark(&lines::founders(&view.name, &founders, client.now()));
+    console.remark(&lines::founders(&view.name, founders, client.now()));
     console.remark(&say!(
         "To follow one: kukuri topic founder {topic} {key}",
         "創設者を選ぶには: kukuri topic founder {topic} {key}",

@@ -165,8 +165,7 @@ async fn remove(
         if let Some(warning) = render::owner_keys_only_on(&shown, &owner_keys) {
             console.remark(&warning);
         }
-        // A node of an earlier version cannot count them, which must not delay a removal.
-        let only_there = client.files_only_on(peer_id).await.ok();
+        let only_there = client.files_only_on(peer_id).await?;
         if let Some(warning) = render::files_only_on(&shown, only_there) {
             console.remark(&warning);
         }

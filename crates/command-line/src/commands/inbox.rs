@@ -32,8 +32,7 @@ pub async fn inbox(args: &ProfileArgs, limit: u32, requests_only: bool) -> Resul
         let news = if requests_only {
             Vec::new()
         } else {
-            // The node of an earlier release knows no founders.
-            client.community_news().await.unwrap_or_default()
+            client.community_news().await?
         };
         for sent in super::talks::list_waiting(client, None).await {
             console.remark(&kukuri_terminal::render::waits_for_safe_topic(&sent));

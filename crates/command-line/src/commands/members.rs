@@ -23,7 +23,6 @@ use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
     coming_back,
     console::Console,
-    failure::is_older_node,
     heard::Heard,
     language::say,
     references::{author_of, parse_id},
@@ -197,12 +196,8 @@ pub(super) async fn accept(
             && standing.and_then(Failure::of_standing).is_none()
         {
             let from = TopicRef::IdPrefix(old.topic_id.to_string());
-            match client.agree_to_move(&id, from).await {
-                Ok(()) => console.remark(&render::moves_when_offered(&old.topic)),
-                // Such a node offers the move later, and the user then agrees again.
-                Err(failure) if is_older_node(&failure) => {}
-                Err(failure) => return Err(failure),
-            }
+            client.agree_to_move(&id, from).await?;
+            console.remark(&render::moves_when_offered(&old.topic));
         }
         let is_agreed = offered_old
             .zip(agreed_old)

@@ -39,11 +39,11 @@ pub async fn show_status(
     if !client.has_node() {
         status.warnings = checks::warnings(&place);
     }
-    // A node of an earlier release cannot tell, and the rest of the status still helps.
-    let unheard = client.unheard().await.ok();
-    let sent = client.sent_requests().await.unwrap_or_default();
+    let unheard = client.unheard().await?;
+    let sent = client.sent_requests().await?;
+    // The rest of the status still helps if the folder of the files cannot be opened.
     let files = client.file_usage().await.ok();
-    let key_requests = client.key_requests().await.unwrap_or_default();
+    let key_requests = client.key_requests().await?;
     let automatic = auto_backups(&place);
     let backups = automatic.view();
     // The database of an earlier release cannot be read before its node has stopped.
@@ -54,8 +54,8 @@ pub async fn show_status(
         form["not_backed_up"] = json!(unsaved);
         form["files"] = json!(files);
         form["key_requests"] = json!(key_requests);
-        form["heard"] = json!(unheard.as_ref().map(Vec::is_empty));
-        form["unheard"] = json!(unheard.unwrap_or_default());
+        form["heard"] = json!(unheard.is_empty());
+        form["unheard"] = json!(unheard);
         form["sent_requests"] = json!(sent);
         return console.json(&form);
     }
@@ -66,7 +66,7 @@ pub async fn show_status(
     };
     let mut lines = vec![render::node_status(&status, &peers, client.now())];
     lines.extend(files.as_ref().and_then(render::files_warning));
-    for view in unheard.iter().flatten() {
+    for view in &unheard {
         lines.extend(heard::status_line(client, view).await);
     }
     for topic in &status.topics {

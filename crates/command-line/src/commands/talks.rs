@@ -82,7 +82,7 @@ pub(super) async fn ask_before_public<T>(
 
 /// The requests that wait for a topic which no thief reads: all, or those that invite to one topic.
 pub(super) async fn list_waiting(client: &Client, to: Option<TopicId>) -> Vec<SentRequestView> {
-    // The node of an earlier release lists none.
+    // This only adds remarks to a command that has done its work.
     let mut sent = client.sent_requests().await.unwrap_or_default();
     sent.retain(|it| it.waits_for_safe_topic && to.is_none_or(|id| id == it.topic_id));
     sent

@@ -11,7 +11,7 @@ use kukuri_application::{
     views::{BrowserOffer, BrowserView, HeardView, OfferState, WebReach},
 };
 use kukuri_domain::TopicRef;
-use kukuri_node::{Client, Code, Failure};
+use kukuri_node::{Client, Failure};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
     console::{Console, aside},
@@ -107,15 +107,7 @@ async fn add(
         } else {
             WebReach::Anywhere
         };
-        let offer = match client.add_browser(name, reach, !is_agreed).await {
-            // The node of an earlier release has no tunnel.
-            Err(failure) if failure.code == Code::Request => {
-                client
-                    .add_browser(name, WebReach::Network, !is_agreed)
-                    .await?
-            }
-            offer => offer?,
-        };
+        let offer = client.add_browser(name, reach, !is_agreed).await?;
         if !offer.is_anywhere {
             let observed = client.check_web().await?;
             if observed.is_some_and(|observed| observed.has_obstacle(client.now())) {

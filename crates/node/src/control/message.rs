@@ -39,16 +39,16 @@ pub(crate) enum ConnectionRequest {
     Subscribe {
         /// To all topics when `None`.
         topic: Option<TopicRef>,
-        /// Whether the client knows events of long operations. Released clients fail on them.
+        /// Whether the client asks for the events of long operations.
         #[serde(default)]
         operations: bool,
-        /// Whether it knows events of files. Released clients fail on them too.
+        /// Whether it asks for the events of files.
         #[serde(default)]
         files: bool,
-        /// Whether it knows `unknown_to`. Released clients fail on it too.
+        /// Whether it asks for `unknown_to`.
         #[serde(default)]
         losses: bool,
-        /// Whether it knows operations of the kind `export`. Released clients fail on them too.
+        /// Whether it asks for operations of the kind `export`.
         #[serde(default)]
         exports: bool,
     },
@@ -243,7 +243,7 @@ pub(crate) fn parse_incoming(line: &str) -> Result<Incoming, serde_json::Error> 
             let failure = data.unwrap_or_else(|| Failure::unexpected(message));
             // A node that kept running through an update lacks the newer methods.
             Err(match code {
-                NO_SUCH_METHOD => failure.remedy(NodeRemedy::MatchVersionOrStop),
+                NO_SUCH_METHOD => failure.remedy(NodeRemedy::RestartAfterUpgrade),
                 _ => failure,
             })
         }
@@ -266,7 +266,7 @@ mod tests {
     use crate::client::Request;
 
     #[test]
-    fn a_method_that_the_node_lacks_points_to_its_version() {
+    fn a_method_that_the_node_lacks_says_to_restart_it() {
         let line = r#"{"id":1,"error":{"code":-32601,"message":"there is no method 'pin.set'"}}"#;
         let Ok(Incoming::Answer {
             result: Err(failure),
@@ -278,7 +278,7 @@ mod tests {
         assert!(
             failure
                 .hint
-                .is_some_and(|hint| hint.contains("same version"))
+                .is_some_and(|hint| hint.contains("restart the node"))
         );
     }
 

@@ -155,7 +155,7 @@ impl Chat {
             "/about" => self.about(rest).await?,
             "/pin" => self.pin(needed(name, rest)?).await?,
             "/newcomers" => self.newcomers(rest).await?,
-            "/approve" | "/welcome" => self.label(Word::Welcome, needed(name, rest)?).await?,
+            "/approve" => self.label(Word::Welcome, needed(name, rest)?).await?,
             "/hide" => self.label(Word::Hide, needed(name, rest)?).await?,
             "/moderator" => self.label(Word::Moderator, needed(name, rest)?).await?,
             "/dismiss" => self.dismiss(needed(name, rest)?).await?,
@@ -207,7 +207,7 @@ impl Chat {
             _ if is_command => NAMES.iter().copied().map(str::to_owned).collect(),
             "/reply" | "/react" | "/edit" | "/delete" | "/show" | "/save" | "/bookmark"
             | "/pin" => self.render.seen.labels(),
-            "/mute" | "/unmute" | "/approve" | "/welcome" | "/hide" | "/moderator" | "/dismiss" => {
+            "/mute" | "/unmute" | "/approve" | "/hide" | "/moderator" | "/dismiss" => {
                 self.render.seen.names()
             }
             _ => return,
@@ -264,7 +264,7 @@ impl Chat {
             let status = render::status(&status, topic, &peers, self.client.now());
             self.output.print(&status);
         }
-        // A public topic has no such changes, and a node of an earlier release cannot tell.
+        // A public topic has no such changes.
         if let Ok(view) = self.client.heard(&self.topic).await
             && let Some(line) = heard::status_line(&self.client, &view).await
         {

@@ -66,7 +66,7 @@ impl Chat {
     /// Tells what has changed since the last look: the page, the user's role, and who waits.
     pub(super) async fn show_community(&mut self) {
         self.community.count_at = None;
-        // The node of an earlier release knows no founders.
+        // After a failure, the next look tells the changes.
         let Ok(view) = self.client.community(&self.topic).await else {
             return;
         };

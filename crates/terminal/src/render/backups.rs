@@ -160,8 +160,8 @@ pub fn files_only_here(files: Option<FileTotal>) -> Option<String> {
 }
 
 /// The warning about the user's files that may be lost with another device, if there are any.
-pub fn files_only_on(device: &str, files: Option<FileTotal>) -> Option<String> {
-    let (count, size) = figures(files?)?;
+pub fn files_only_on(device: &str, files: FileTotal) -> Option<String> {
+    let (count, size) = figures(files)?;
     Some(say!(
         "Your files that may exist only on {device}: {count} ({size}). This device lacks them, and knows of no other that has them.",
         "{device} にしかないかもしれない自分のファイル: {count} 件（{size}）。このデバイスにはなく、ほかに持っているデバイスも分かりません。",

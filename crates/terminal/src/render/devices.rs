@@ -180,17 +180,7 @@ pub fn device_removed(
     };
     let mut parts = vec![heard.below(done)];
     parts.extend(closed_sync(own));
-    // A node of an earlier release has no checklist.
-    let at_risk = [&removed.has_key_of[..], &removed.kept[..]].concat();
-    parts.extend(checklist(own).or_else(|| {
-        (!at_risk.is_empty()).then(|| {
-            say!(
-                "Whoever has the device could still read {topics}: ask an admin there to remove you and invite you again",
-                "そのデバイスを持っている人は、まだ {topics} を読めるおそれがあります。管理者に頼んで、あなたをいったん外し、もう一度招待してもらってください",
-                topics = named(&at_risk)
-            )
-        })
-    }));
+    parts.extend(checklist(own));
     parts.join("\n\n")
 }
 
@@ -473,7 +463,7 @@ fn checklist_line(line: &ChecklistLine, are_wiped: bool) -> String {
 fn newcomers(line: &ChecklistLine) -> String {
     let mut people = Vec::from_iter(line.named.iter().map(named_member));
     if people.is_empty() {
-        // A paired device, and the node of an earlier release, do not say who invited them.
+        // A paired device does not say who invited them.
         people.extend(line.newcomers.iter().map(name_with_key));
     }
     say!(
@@ -596,7 +586,6 @@ fn shut_out(line: &ChecklistLine) -> String {
             "{people} がなくしたデバイスも締め出されるまで待っています",
             people = people(&line.robbed)
         ),
-        // A node of an earlier release names nobody.
         (0, 0) => say!("shut out", "締め出し済み"),
         (0, _) => say!(
             "not every device of {unheard} has heard",

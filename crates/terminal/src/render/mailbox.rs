@@ -431,15 +431,7 @@ pub fn status(topics: &[TopicView], now: UnixMs) -> Vec<String> {
 
 /// What a sync has reached in a mailbox.
 pub fn synced(mailbox: &MailboxView) -> Vec<String> {
-    // A node of an earlier release only has the states.
-    let is_read = |relay: &&MailboxRelay| {
-        relay.is_read
-            || matches!(
-                relay.state,
-                MailboxRelayState::Ready | MailboxRelayState::Sending
-            )
-    };
-    let read = Vec::from_iter(mailbox.relays.iter().filter(is_read));
+    let read = Vec::from_iter(mailbox.relays.iter().filter(|relay| relay.is_read));
     let is_done = read
         .iter()
         .all(|relay| relay.state == MailboxRelayState::Ready)

@@ -158,11 +158,7 @@ pub fn moves_when_offered(old: &TopicName) -> String {
 
 /// The own messages that a move may keep from somebody.
 pub fn left_behind(offer: &MoveOfferView) -> Option<String> {
-    let mut quotes = Vec::from_iter(offer.messages.iter().map(quote_unconfirmed));
-    if quotes.is_empty() {
-        // The node of an earlier release has only these.
-        quotes.extend(offer.unconfirmed.iter().map(|text| quote(text)));
-    }
+    let quotes = Vec::from_iter(offer.messages.iter().map(quote_unconfirmed));
     if quotes.is_empty() {
         return None;
     }

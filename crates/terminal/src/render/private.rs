@@ -350,9 +350,7 @@ impl<Tz: TimeZone> Render<Tz> {
                 None => "-".to_owned(),
             };
             let mut told = self.told(entry);
-            // A node of an earlier release also names a device where any with the key may have signed.
-            let is_by_device = matches!(entry.what, LogWhat::Joined { .. } | LogWhat::NewSecret);
-            if let Some(device) = entry.device.filter(|_| is_by_device) {
+            if let Some(device) = entry.device {
                 told = say!(
                     "{what} (device {device})",
                     "{what}（デバイス {device}）",

@@ -63,8 +63,8 @@ pub fn setting(topic: &TopicView) -> String {
 /// The risks of a timer, for the person who chooses one.
 pub fn risks() -> String {
     say!(
-        "A message reaches only those who fetch it in that time. Readers can still copy it.\nEarlier messages stay, and so do those written with kukuri 0.3.0 or older.",
-        "期限までに受信しなかった人には届きません。読んだ人がコピーすることは防げません。\nこれまでのメッセージと、kukuri 0.3.0 以前で書かれたメッセージは残ります。"
+        "A message reaches only those who fetch it in that time. Readers can still copy it.\nEarlier messages stay.",
+        "期限までに受信しなかった人には届きません。読んだ人がコピーすることは防げません。\nこれまでのメッセージは残ります。"
     )
 }
 

@@ -147,7 +147,7 @@ async fn a_phone_signs_in_through_the_tunnel_and_strangers_share_one_allowance()
     let cookie = cookie.split(';').next().expect("a pair");
     let token = parsed(&body)["result"]["token"].take();
     let token = token.as_str().expect("a token");
-    let session = format!("Cookie: {cookie}\r\nAuthorization: Bearer {token}\r\n");
+    let session = format!("Cookie: {cookie}\r\nKukuri-Token: {token}\r\n");
     let mut tries = 0..1_000;
     while !tunnel
         .ask("GET /", "", "")

@@ -52,7 +52,7 @@ pub(super) async fn enter(
 pub(super) async fn pair(host: &Kukuri, guest: &Kukuri) -> anyhow::Result<Duration> {
     let file = host.home().join("pairing-ticket");
     let path = file.to_string_lossy();
-    let add = ["device", "add", "--out", &path];
+    let add = ["device", "add", "--output", &path];
     let accept = async {
         let is_written = || async {
             Ok(file

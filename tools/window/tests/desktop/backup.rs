@@ -25,7 +25,7 @@ async fn desktop_a_backup_brings_everything_back() -> anyhow::Result<()> {
     let lost = AppProfile::on(&[])?.with_keys_and_topics(&[]).await?;
     let mut marks = mark_key(&lost).await?;
     marks.push(PASSPHRASE.to_owned());
-    says(&lost, &["topic", "create", "family", "--private"], "").await?;
+    says(&lost, &["topic", "create", "family"], "").await?;
     says(&lost, &["identity", "name", "Mika"], "").await?;
     says(&lost, &["topic", "join", "lobby", "--public"], "").await?;
     says(&lost, &["post", "lobby", "kept for ever"], "").await?;

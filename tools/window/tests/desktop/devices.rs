@@ -72,7 +72,7 @@ async fn desktop_a_second_device_is_the_same_person() -> anyhow::Result<()> {
     let marks = mark_key(&laptop).await?;
     says(&laptop, &["identity", "name", "Mika"], "").await?;
     says(&laptop, &["topic", "join", "lobby"], "").await?;
-    says(&laptop, &["topic", "create", "family", "--private"], "").await?;
+    says(&laptop, &["topic", "create", "family"], "").await?;
     let at_laptop = Window::open(&screen, &laptop).await?;
     at_laptop.find(".timeline textarea").await?;
     at_laptop.run(RECORD, vec![]).await?;

@@ -15,7 +15,7 @@ async fn desktop_a_video_gets_a_poster_and_plays_in_place() -> anyhow::Result<()
     let clip = clip.canonicalize()?.display().to_string();
     let screen = Screen::start().await?;
     let profile = AppProfile::on(&[])?.with_keys_and_topics(&[]).await?;
-    says(&profile, &["topic", "create", "family", "--private"], "").await?;
+    says(&profile, &["topic", "create", "family"], "").await?;
     let window = Window::open(&screen, &profile).await?;
     let attach = window.find(".composer-clip").await?;
     window.run(WATCH, vec![]).await?;

@@ -58,7 +58,7 @@ async fn desktop_topics_of_one_name_stay_apart() -> anyhow::Result<()> {
     let mika = AppProfile::on(&[])?.with_keys_and_topics(&[]).await?;
     let ken = AppProfile::on(&[])?.with_keys_and_topics(&[]).await?;
     for profile in [&mika, &ken] {
-        kukuri(profile, &["topic", "create", "family", "--private"]).await?;
+        kukuri(profile, &["topic", "create", "family"]).await?;
     }
     let window = Window::open(&screen, &mika).await?;
     let at_ken = Window::open(&screen, &ken).await?;

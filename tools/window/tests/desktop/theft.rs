@@ -39,7 +39,7 @@ async fn desktop_a_family_moves_after_the_theft_of_the_owners_laptop() -> anyhow
 
     let laptop = new_profile().await?;
     says(&laptop, &["identity", "name", "Mika"], "").await?;
-    says(&laptop, &["topic", "create", "family", "--private"], "").await?;
+    says(&laptop, &["topic", "create", "family"], "").await?;
     let kens = new_profile().await?.with("LANG", "ja_JP.UTF-8");
     says(&kens, &["identity", "name", "Ken"], "").await?;
     let mika = Window::open(&screen, &laptop).await?;

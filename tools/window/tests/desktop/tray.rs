@@ -167,7 +167,7 @@ async fn desktop_the_first_closing_asks_whether_to_keep_running() -> anyhow::Res
         .with("DBUS_SESSION_BUS_ADDRESS", desktop.address())
         .with_keys_and_topics(&[])
         .await?;
-    says(&profile, &["topic", "create", "family", "--private"], "").await?;
+    says(&profile, &["topic", "create", "family"], "").await?;
     let window = Window::open(&screen, &profile).await?;
     window.find(".timeline textarea").await?;
     eventually(deadline(), async || Ok(tray.item())).await?;

@@ -37,7 +37,6 @@ export function FoundDialog({ topic, onClose }: DialogProps) {
   const { isBusy, error, ask } = useAsking();
   const isSuccessor = candidates?.is_earlier_circle === true;
   const inherits = isSuccessor && keepsEarlier;
-  // The node of an earlier release lists no writers: they wait as newcomers then.
   const writers = candidates?.writers ?? [];
   const people = inherits ? candidates.people : writers.map(({ author }) => author);
   // Moderators have looked at an earlier circle. Whoever has only written needs the founder's tick.

@@ -10,7 +10,7 @@ import { PersonLine } from "./PersonLine";
 export function Founders({ topic, chosen }: { topic: TopicView; chosen: string | null }) {
   const c = useText().community.join;
   const language = useLanguage();
-  // After a failure the question stands without the list. The node of an earlier release has none.
+  // After a failure the question stands without the list.
   const founders = useRead(ipc.founders, [topic.id]).value ?? [];
   const known = [chosen, topic.founder?.pubkey];
   if (founders.every(({ author }) => known.includes(author.pubkey))) return null;

@@ -83,7 +83,6 @@ export function LeaveDialog({ topic, onClose }: { topic: TopicView; onClose: () 
 
 function WaitingRequests({ topic }: { topic: string }) {
   const p = useText().devices.sent;
-  // A node of an earlier release cannot tell.
   const { value: sent } = useRead(ipc.sentRequests, []);
   const waiting = (sent ?? []).filter((one) => one.through.includes(topic) && !one.is_undelivered);
   return waiting.map((one) => {
@@ -98,7 +97,6 @@ function WaitingRequests({ topic }: { topic: string }) {
 
 function OwnMessages({ topic }: { topic: string }) {
   const p = useText().mailbox;
-  // A node of an earlier release cannot tell.
   const messages = useRead(ipc.unconfirmed, [topic]).value ?? [];
   return <Unconfirmed title={p.unconfirmed(messages.length)} messages={messages} />;
 }
@@ -123,7 +121,7 @@ async function erase(topic: TopicView): Promise<void> {
 
 async function sayWhetherHeard(topic: TopicView): Promise<void> {
   const [id, name] = [topic.id, titleOf(topic)];
-  // A node of an earlier release cannot tell.
+  // The topic is left, so a failure only loses the toast.
   const view = await ipc.heard(id).catch(() => null);
   if (view === null || (!view.heard && !view.has_others)) return;
   if (!view.heard) useUnheard.getState().watch(view);

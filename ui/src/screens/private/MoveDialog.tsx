@@ -39,18 +39,12 @@ type LeftBehindProps = {
 /** The user's messages that the move may keep from somebody. */
 function LeftBehind({ offer, forwards, onForwards }: LeftBehindProps) {
   const p = useText().moves;
-  const canForward = offer.messages.length > 0;
-  // The node of an earlier release has only the texts.
-  const messages = canForward
-    ? offer.messages
-    : offer.unconfirmed.map((text) => ({ text, lacking: [] }));
+  const { messages } = offer;
   return (
     <Unconfirmed title={p.leftBehind(messages.length)} messages={messages}>
-      {canForward ? (
-        <Tick isOn={forwards} onChange={onForwards}>
-          {p.forward}
-        </Tick>
-      ) : null}
+      <Tick isOn={forwards} onChange={onForwards}>
+        {p.forward}
+      </Tick>
     </Unconfirmed>
   );
 }

@@ -93,18 +93,14 @@ it("an offer is asked once, in place of a new name, and Enter does not answer it
   const { mock, user } = await openFamily();
   const topic_id = topicId(FAMILY);
   const offer = { topic: FAMILY, topic_id, old_topic: CIRCLE, old_topic_id: OTHER, by: KEN };
-  const unconfirmed = ["dinner at six"];
   answerWith(mock, {
-    "topic.move_offer": () => ({ ...offer, words: WORDS, unconfirmed, messages: [] }),
+    "topic.move_offer": () => ({ ...offer, words: WORDS, unconfirmed: [], messages: [] }),
   });
   act(() => {
     useView.getState().setOverlay({ kind: "rename", topic: topic_id, taken: CIRCLE });
   });
   change(mock, FAMILY, { replaces: { topic: CIRCLE, topic_id: OTHER, state: "offered" } });
   await screen.findByText(/told you these words by voice/);
-  expect(screen.getByRole("list", { name: /may lack a message/ })).toHaveTextContent(
-    "dinner at six",
-  );
   expect(screen.queryByRole("checkbox")).toBeNull();
   expect(screen.getByRole("dialog").querySelector(".safety-words")).toHaveTextContent(WORDS);
   await user.keyboard("{Enter}");

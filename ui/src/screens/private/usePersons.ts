@@ -19,7 +19,7 @@ export function usePersons(topic: TopicView): readonly Person[] {
   return useMemo(() => {
     const connected = ({ pubkey }: AuthorView) =>
       peers.filter((peer) => peer.author?.pubkey === pubkey).map((peer) => peer.id);
-    // The node reports the presence of others only, and one of an earlier release that of nobody.
+    // The node reports the presence of others only.
     const online = (roster?.members ?? []).flatMap(
       ({ author }) => people.get(author.pubkey)?.online_devices ?? connected(author),
     );

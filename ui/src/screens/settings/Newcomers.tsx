@@ -18,7 +18,7 @@ export function Newcomers({ line }: { line: ChecklistLine }) {
   const describe = (person: AuthorView) => {
     const who = calledWithKey(person);
     const inviter = named.find((one) => one.person.pubkey === person.pubkey)?.invited_by;
-    // A paired device, and the node of an earlier release, do not say who invited them.
+    // A paired device does not say who invited them.
     if (inviter === undefined) return who;
     if (inviter === null) return p.byOwnerKey(who);
     return inviter.pubkey === own?.pubkey ? p.inYourName(who) : p.by(who, calledWithKey(inviter));

@@ -368,7 +368,7 @@ function Appearance() {
   );
 }
 
-/** The node keeps these choices. One of an earlier release does not know them. */
+/** The node keeps these choices. */
 function Privacy() {
   const t = useText();
   const isOn = usePresence((store) => store.sharesTyping);

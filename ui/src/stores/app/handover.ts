@@ -23,7 +23,7 @@ const isMarks = (value: unknown): value is { until: number; read: string[] } =>
 
 let running: Promise<boolean> | null = null;
 
-/** Whether the node has everything. One of an earlier release does not take it. */
+/** Whether the node has everything. */
 export function handOver(): Promise<boolean> {
   // A browser had no earlier release. It would mark the whole inbox as read.
   if (ipc.isBrowser() || kept("handed-over", isTrue, false)) return Promise.resolve(true);

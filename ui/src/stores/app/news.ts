@@ -179,13 +179,6 @@ export function listenAnew(): void {
   lookAgain.cancel();
 }
 
-/** The node of an earlier release, to which the window may be attached, sends only the name. */
-function withTopicId(event: NodeEvent): NodeEvent {
-  if (event.topic === null || event.topic_id !== null) return event;
-  const topic = useTopics.getState().topics.find(({ name }) => name === event.topic);
-  return { ...event, topic_id: topic?.id ?? event.topic };
-}
-
 /** An event does not say whether a thief may have written its post. It counts as such until it is read again. */
 function withDoubt(event: NodeEvent): NodeEvent {
   if (event.type !== "post" || event.arrival === "local") return event;
@@ -211,7 +204,7 @@ export function applyBatch(batch: NewsBatch): void {
       showPostById(topic_id, id);
     });
   }
-  const parts = partsOf({ ...batch, events: batch.events.map(withTopicId).map(withDoubt) });
+  const parts = partsOf({ ...batch, events: batch.events.map(withDoubt) });
   useTimeline.getState().apply(parts.byTopic);
   useThread.getState().apply(parts.byTopic);
   useHome.getState().apply(parts.byTopic);

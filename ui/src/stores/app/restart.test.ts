@@ -82,7 +82,7 @@ it("hands the storage of an earlier release to the node, once", async () => {
   world.drafts.set("mesh-lab ", "older").set(`mesh-lab ${root}`, "from the phone");
   world.preferences.set("mesh-lab", { topic_id: mesh, is_muted: false, notify: "mine" });
 
-  // The node of an earlier release lacks the methods.
+  // The first handover fails.
   mock.failNext("inbox.mark_read", "request");
   const { useArrangement } = await start();
   await vi.advanceTimersByTimeAsync(1000);

@@ -16,7 +16,7 @@ import { readOutbox } from "../writing/outbox";
 import { sendAgain, sendDraft } from "../writing/sending";
 import { useMembers } from "../people/members";
 import { useMentions } from "../posts/mentions";
-import { applyBatch, begin } from "./news";
+import { begin } from "./news";
 import { useSearch } from "../posts/search";
 import { rememberSeen } from "../posts/seen";
 import { useThread } from "../posts/thread";
@@ -228,15 +228,6 @@ describe("the timeline", () => {
 });
 
 describe("news", () => {
-  it("of a node that sends no topic ids are found by the name", async () => {
-    await useTimeline.getState().open(topicId("mesh-lab"), 0, AYA.pubkey);
-    const post = made(MINATO, Date.now(), "from an earlier release");
-    applyBatch({
-      events: [{ topic: "mesh-lab", topic_id: null, type: "post", arrival: "live", ...post }],
-    });
-    expect(posts("mesh-lab").at(-1)?.event.id).toBe(post.event.id);
-  });
-
   it("of changed posts are read together, and only for what is held", async () => {
     await useTimeline.getState().open(topicId("mesh-lab"), 0, AYA.pubkey);
     const [one, two] = posts("mesh-lab");

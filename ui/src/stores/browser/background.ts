@@ -40,6 +40,6 @@ export function showNotices(): void {
     const registration = await navigator.serviceWorker.ready;
     for (const notice of await takeNotices()) await showNotice(registration, notice);
   };
-  // What the page has not taken stays with the node, which pushes it. A node of 0.4.0 gives out nothing.
+  // What the page has not taken stays with the node, which pushes it.
   show().catch(() => undefined);
 }

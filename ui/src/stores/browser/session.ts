@@ -16,11 +16,10 @@ export async function loadSession(): Promise<void> {
   const view = await request("session", {}).catch(() => null);
   if (view === null) return;
   useSession.setState({ view });
-  // The node of an earlier release names neither the host nor a limit.
   useLink.setState({
     nodeName: view.node_name,
-    appUrl: isTunnel ? location.origin : (view.app_url ?? null),
-    relayBytesMax: isTunnel ? (view.relay_bytes_max ?? null) : null,
+    appUrl: isTunnel ? location.origin : view.app_url,
+    relayBytesMax: isTunnel ? view.relay_bytes_max : null,
   });
   keep("node-name", view.node_name);
 }

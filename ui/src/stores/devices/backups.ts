@@ -44,7 +44,7 @@ export const useBackups = create<BackupsStore>((set, get) => ({
     set({ isChoosing });
   },
   loadUnsaved: async () => {
-    // The last answer stays while the node is out of reach. A node of an earlier release never answers.
+    // The last answer stays while the node is out of reach.
     const unsaved = await ipc.unsavedTopics().catch(() => get().unsaved);
     set({ unsaved, isPutOff: isPutOff() });
   },

@@ -9,7 +9,7 @@ import type { AppError, AuthorView, ContactView } from "../../ipc/bindings";
 const REFRESH_MS = 1000;
 
 type ContactsStore = {
-  /** By public key. Null until the node has answered; a node of an earlier release never does. */
+  /** By public key. Null until the node has answered. */
   contacts: ReadonlyMap<string, ContactView> | null;
   refresh: Paced;
   /** Gives a person a name for the user alone. Null removes it. Returns why that failed. */

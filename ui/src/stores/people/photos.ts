@@ -45,7 +45,7 @@ export const usePhotos = create<PhotoStore>((set) => {
   let asked = 0;
   const load = async () => {
     const turn = ++asked;
-    // After a failure the last answer stays. A node of an earlier release has no photos.
+    // After a failure the last answer stays.
     const all = await ipc.photos().catch(() => null);
     if (all === null || turn !== asked) return;
     set({

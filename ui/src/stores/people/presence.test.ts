@@ -64,7 +64,7 @@ it("reports nothing in a public topic, or with the setting off", async () => {
   expect(argsOf(mock, "typing")).toEqual([]);
 });
 
-it("knows of nobody when the node lacks the request", async () => {
+it("knows of nobody while the request fails", async () => {
   const mock = await start();
   mock.failNext("presence", "request");
   const { online, sharesTyping } = await refresh();

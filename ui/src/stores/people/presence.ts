@@ -25,7 +25,7 @@ type PresenceStore = {
   devices: ReadonlySet<string>;
   /** By topic id. */
   typing: Readonly<Record<string, readonly AuthorView[]>>;
-  /** Null until the node has answered. A node of an earlier release never does. */
+  /** Null until the node has answered. */
   sharesTyping: boolean | null;
   /** How far the others have read the user's posts, by topic id. */
   read: Readonly<Record<string, readonly ReadView[]>>;
@@ -116,7 +116,7 @@ export const useWhereabouts = (pubkey: string): "online" | "away" | "offline" =>
     online.has(pubkey) ? "online" : connected.has(pubkey) ? "away" : "offline",
   );
 
-/** False until the node has answered. A node of an earlier release never does. */
+/** False until the node has answered. */
 export const useKnowsPresence = (): boolean => usePresence((store) => store.sharesTyping !== null);
 
 /** The public keys of all who are online. */

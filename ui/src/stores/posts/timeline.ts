@@ -145,7 +145,7 @@ export const useTimeline = create<TimelineStore>((set, get) => {
     firstPage: number,
   ) => {
     const seen = seenOf(topic);
-    // A node of an earlier release does not know the question.
+    // The answer only chooses where the timeline opens, so a failure must not keep it closed.
     const isNew = () => ipc.isNewTopic(topic).catch(() => false);
     if (unread === 0 || (seen === null && (unread > FIRST_UNREAD_MAX || (await isNew())))) {
       return { window: await newest(topic, firstPage), divider: null };

@@ -16,7 +16,7 @@ export const useKeyRequests = create<KeyRequestsStore>((set, get) => {
       const requests = keptIfSame(get().requests, now);
       if (requests !== get().requests) set({ requests });
     } catch {
-      // A node of an earlier release knows no such requests.
+      // The last answer stays until the next refresh.
     }
   };
   return { requests: [], refresh: paced(REFRESH_MS, load) };

@@ -20,7 +20,7 @@ export const useUndelivered = create<UndeliveredStore>((set, get) => {
       const failed = (await ipc.sentRequests()).filter((one) => one.is_undelivered);
       set({ requests: keptIfSame(get().requests, failed) });
     } catch {
-      // A node of an earlier release cannot tell.
+      // The last answer stays until the next refresh.
     }
   };
   return { requests: [], load, refresh: paced(REFRESH_MS, load) };

@@ -30,7 +30,7 @@ export const useUnheard = create<UnheardStore>((set, get) => {
       const gone = before.filter((old) => !now.some((one) => one.topic_id === old.topic_id));
       await Promise.all(gone.map(announce));
     } catch {
-      // A node of an earlier release cannot tell, and nobody can about an erased topic.
+      // The node cannot tell about an erased topic.
     }
   };
   return {

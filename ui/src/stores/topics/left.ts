@@ -18,7 +18,7 @@ export const useLeft = create<LeftStore>((set, get) => {
       const topics = keptIfSame(get().topics, all);
       if (topics !== get().topics) set({ topics });
     } catch {
-      // The list on screen stays. A node of an earlier release has none.
+      // The list on screen stays.
     }
   };
   return { topics: [], load, refresh: paced(REFRESH_MS, load) };

@@ -54,7 +54,7 @@ export function muteTopicFor(topic: TopicId, durationMs: number): Promise<void> 
   return change({ muted }, () => ipc.muteTopicFor(topic, durationMs));
 }
 
-/** Which posts of a topic notify. A node of an earlier release names no default. */
+/** Which posts of a topic notify. */
 export function notifyLevelOf(topic: TopicView, { muted, notices }: Arrangement): NotifyLevel {
   return muted.includes(topic.id) ? "none" : (notices?.[topic.id] ?? topic.notify ?? "mine");
 }

@@ -65,10 +65,10 @@ fn slow_a_public_topic_is_read_without_a_node() {
 fn slow_a_private_topic_is_read_through_the_node() {
     let mika = named("mika");
     let _node = up(&mika);
-    ok(&mika, &["topic", "create", "family", "--private"]);
+    ok(&mika, &["topic", "create", "family"]);
     check_reading(&mika, "family");
 
-    ok(&mika, &["topic", "create", "choir", "--private"]);
+    ok(&mika, &["topic", "create", "choir"]);
     ok(&mika, &["topic", "invite", "choir"]);
     ok(&mika, &["topic", "leave", "choir", "--yes"]);
     let lines = |line, field: &str| json(&mika, line)[field].as_array().map_or(0, Vec::len);

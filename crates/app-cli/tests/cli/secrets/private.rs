@@ -108,7 +108,7 @@ fn talk([founder, newcomer]: &[Home; 2]) -> Known {
         }
         said.out
     };
-    says(founder, &["topic", "create", TOPIC, "--private"], "");
+    says(founder, &["topic", "create", TOPIC], "");
     let ticket = says(founder, &["topic", "invite", TOPIC], "");
     says(newcomer, &["topic", "accept", "--yes", "-"], &ticket);
     says(founder, &["topic", "rotate", TOPIC], "");

@@ -98,6 +98,9 @@ remedies! {
         MatchVersionOrStop =>
             "use the same version of kukuri for both, or stop that one first",
             "両方に同じバージョンの kukuri を使うか、先に動いている方を止めてください";
+        RestartAfterUpgrade =>
+            "restart the node, which runs an older version of kukuri",
+            "動いているノードは古いバージョンの kukuri です。ノードを再起動してください";
         ClearSocketPath =>
             "make the profile's folder writable, and move away any other file at the socket's path",
             "プロファイルのフォルダーを書き込めるようにし、ソケットの場所に別のファイルがあれば移してください";

@@ -75,9 +75,8 @@ impl Client {
     async fn watch_alerts(&self) -> Result<Alerts, Failure> {
         let client = self.in_scope(Scope::Circle);
         let events = client.subscribe_all().await?;
-        // Record what exists already, so that only what comes later causes a notification. A node of an older version
-        // fails the first request, but has no moderated topics either.
-        let news = client.community_news().await.unwrap_or_default();
+        // Record what exists already, so that only what comes later causes a notification.
+        let news = client.community_news().await?;
         let requests = notifying_requests(&client).await?;
         let mut known_messages = BTreeMap::new();
         for request in &requests {
@@ -480,7 +479,7 @@ impl Watcher {
         let Some(request) = requests.first() else {
             return Ok(());
         };
-        // A node of an older version fails this request. Go on without a nickname then.
+        // The request counts as reported by now, so go on without a nickname after a failure.
         let contacts = self.client.contacts().await.unwrap_or_default();
         let contact = contacts
             .into_iter()
@@ -535,8 +534,8 @@ fn waiting_posts(requests: &[RequestView]) -> BTreeMap<EventId, usize> {
     requests.iter().map(|it| (it.id, posts(it))).collect()
 }
 
-/// Asks whether an author's name needs a warning, as a stranger's does. A node of an older version cannot tell. The
-/// name then counts as a `Namesake`, which shows the author's key beside it.
+/// Asks whether an author's name needs a warning, as a stranger's does. After a failure, the name
+/// counts as a `Namesake`, which shows the author's key beside it.
 async fn mark_of(client: &Client, author: &AuthorView) -> NameMark {
     let marks = client.name_marks(vec![author.clone()]).await;
     let mark = marks.ok().and_then(|marks| marks.first().copied());
@@ -549,7 +548,7 @@ fn shown_name(author: &AuthorView, nickname: Option<String>) -> String {
     name.unwrap_or_else(|| author.pubkey.npub().chars().take(KEY_CHARS).collect())
 }
 
-/// Logs a failure that needs no action: the topic was left meanwhile, or the node runs an older version.
+/// Logs a failure that needs no action, such as that the topic was left meanwhile.
 fn log(failure: &Failure) {
     tracing::debug!(why = %failure.in_one_line(), "failed to prepare a notification");
 }

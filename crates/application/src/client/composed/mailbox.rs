@@ -9,9 +9,7 @@
 //! A direct message (a *talk*) is *unopened* until both people are its members. Until then, its invite and copies of
 //! its messages travel through other private topics that both are in, and so through the mailboxes of those.
 //!
-//! Must never send a request about mailboxes unless a topic's view shows one, because the node of an earlier release
-//! does not know these requests. Must never make a command fail, because its events are stored on this device whatever
-//! the relays do.
+//! Must never make a command fail, because its events are stored on this device whatever the relays do.
 
 use std::{pin::pin, time::Duration};
 

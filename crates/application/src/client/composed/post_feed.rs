@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 use kukuri_domain::{EventId, TopicRef, circle::CircleRole};
 
 use crate::{
-    Code, Failure,
+    Failure,
     client::{ArrivedPost, Client, Cursor, Pending, Scope, TopicEvents},
     views::{Arrival, PostView, TopicEvent},
 };
@@ -34,9 +34,7 @@ pub struct PostFeed<'a> {
     client: &'a Client,
     topic: TopicRef,
     events: TopicEvents,
-    /// `None` if the node runs an older version, which has no cursors. The feed then passes on the node's `Post`
-    /// events.
-    cursor: Option<Cursor>,
+    cursor: Cursor,
     page_posts: u32,
     ready: VecDeque<Followed>,
     /// Whether the store may have posts after the cursor.
@@ -55,17 +53,14 @@ impl Client {
     pub async fn follow_posts(
         &self,
         topic: impl Into<TopicRef>,
-        mut cursor: Option<Cursor>,
+        cursor: Option<Cursor>,
     ) -> Result<PostFeed<'_>, Failure> {
         let topic = topic.into();
         let events = self.subscribe(&topic).await?;
-        if cursor.is_none() {
-            match self.arrivals(&topic, None, 1).await {
-                // The node runs an older version, which does not know this request.
-                Err(failure) if failure.code == Code::Request => {}
-                now => cursor = Some(now?.cursor),
-            }
-        }
+        let cursor = match cursor {
+            Some(cursor) => cursor,
+            None => self.arrivals(&topic, None, 1).await?.cursor,
+        };
         Ok(PostFeed {
             client: self,
             // Follow the topic by its id, because its name may pass to another topic.
@@ -95,8 +90,8 @@ impl PostFeed<'_> {
     pub fn next_item(&mut self) -> Pending<'_, Option<Followed>> {
         Box::pin(async move {
             while self.ready.is_empty() {
-                if let Some(after) = self.cursor.filter(|_| self.is_behind) {
-                    self.read_page(after).await?;
+                if self.is_behind {
+                    self.read_page().await?;
                 } else if let Some(event) = self.deferred.take() {
                     self.ready.push_back(Followed::Event(Box::new(event)));
                 } else if let Some(event) = self.events.next().await {
@@ -117,7 +112,7 @@ impl PostFeed<'_> {
                 // own post would never be read by it, so pass it on directly.
                 let is_outside = self.client.scope() == Scope::Circle
                     && matches!(post.role, Some(CircleRole::Newcomer | CircleRole::Hidden));
-                if self.cursor.is_none() || is_outside {
+                if is_outside {
                     self.ready
                         .push_back(Followed::Post(Box::new(post), arrival, None));
                 } else {
@@ -137,15 +132,15 @@ impl PostFeed<'_> {
         }
     }
 
-    /// Reads the posts after a cursor.
+    /// Reads the posts after the cursor.
     ///
     /// Only a post's event says whether it arrived live. So after such an event, reading stops at that post, and leaves
     /// the later ones to their own events.
-    async fn read_page(&mut self, after: Cursor) -> Result<(), Failure> {
+    async fn read_page(&mut self) -> Result<(), Failure> {
         let limit = self.announced.map_or(self.page_posts, |_| 1);
         let page = self
             .client
-            .arrivals(&self.topic, Some(after), limit)
+            .arrivals(&self.topic, Some(self.cursor), limit)
             .await?;
         self.is_behind = page.has_more;
         for ArrivedPost { post, cursor } in page.posts {
@@ -157,11 +152,12 @@ impl PostFeed<'_> {
                 None if post.delivery.is_some() => Arrival::Local,
                 None => Arrival::Fetched,
             };
-            self.cursor = Some(cursor);
+            self.cursor = cursor;
             self.ready
-                .push_back(Followed::Post(Box::new(post), arrival, self.cursor));
+                .push_back(Followed::Post(Box::new(post), arrival, Some(cursor)));
         }
-        if self.cursor.replace(page.cursor) != Some(page.cursor) {
+        if self.cursor != page.cursor {
+            self.cursor = page.cursor;
             self.ready.push_back(Followed::Skipped(page.cursor));
         }
         Ok(())

@@ -48,10 +48,7 @@ impl Client {
         }
         self.take_owner_key(&name, &key.encode()).await?;
         // The user may have renamed the topic since an earlier call, so ask for it by its id.
-        let mut view = self.topic(TopicRef::IdPrefix(id.to_string())).await?;
-        // A node of an older version joins too, but does not know this field.
-        view.has_shared_secret = true;
-        Ok(view)
+        self.topic(TopicRef::IdPrefix(id.to_string())).await
     }
 }
 

@@ -224,11 +224,7 @@ impl Client {
             return Ok(Basis::Unanswered);
         }
         let syncing = self.sync_for(Purpose::Events, Some(topic.clone()), patience);
-        let synced = match syncing.await {
-            // A node of an earlier release has no such request, and syncs by itself while it runs.
-            Err(failure) if failure.code == Code::Request => return Ok(Basis::Unasked),
-            synced => synced?,
-        };
+        let synced = syncing.await?;
         if !synced.has_met() {
             return Ok(Basis::Unanswered);
         }

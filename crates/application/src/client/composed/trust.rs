@@ -55,7 +55,7 @@ impl Client {
     /// # Errors
     /// [`Code::Usage`](crate::Code::Usage) for [`Trusted::Admins`] in a public topic or one with a shared secret;
     /// [`Code::Untrusted`](crate::Code::Untrusted) if the owner has recreated the topic;
-    /// [`Code::Request`](crate::Code::Request) if the node is too old; those of [`entries`](Self::entries).
+    /// those of [`entries`](Self::entries).
     pub async fn trust(
         &self,
         topic: impl Into<TopicRef>,
@@ -167,8 +167,7 @@ impl Trust {
     }
 
     pub(super) async fn load_writers(&self) -> Result<Writers, Failure> {
-        // A node refuses this request while the topic is recreated. So does an older node, which does not say which
-        // writes are copies.
+        // A node refuses this request while the topic is recreated.
         let probe = EntryQuery::first_page(&self.topic, "", 1);
         self.client.winning_writes(probe).await?;
         let mut people = BTreeSet::new();

@@ -177,8 +177,7 @@ impl Provider {
             let cause = failure.in_one_line();
             match self.kind {
                 DeviceKind::Full => return Err(PairingProblem::NotMadeFull { cause }.into()),
-                // Only log this. A node of an older version lacks the request, and the guest is a limited device
-                // without it too.
+                // Only log this, because the guest is a limited device without the record too.
                 DeviceKind::Limited => tracing::warn!(%cause, "failed to record the pairing"),
             }
         }

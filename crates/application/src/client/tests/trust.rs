@@ -1,18 +1,13 @@
 //! Tests of readers who believe only some writers of the key-value store, and of repairing the keys that fail.
 
-use async_trait::async_trait;
-use kukuri_domain::{EntryKey, EntryValue, UnixMs};
+use kukuri_domain::{EntryKey, EntryValue};
 use rstest::rstest;
-use serde_json::Value;
 
 use super::*;
 use crate::{
     Failure,
-    catalogue::{Language, Words, problems::NodeProblem},
-    client::{
-        self, EntryChanges, EntryWatch, Import, Profile, RemoteEvents, RemoteNode, Scope, Trusted,
-        WRITES_MAX, Watched,
-    },
+    catalogue::{Language, Words},
+    client::{EntryChanges, EntryWatch, Import, Trusted, WRITES_MAX, Watched},
     views::EntryView,
 };
 
@@ -293,60 +288,4 @@ async fn admins_mean_nothing_in_a_public_topic_or_with_a_shared_secret() {
         let own = [Trusted::Person(client.author())];
         assert!(client.trust(name(topic), &own).await.is_ok());
     }
-}
-
-/// A node in another process that answers everything but `kv.winners`.
-struct OlderNode(Client);
-
-#[async_trait]
-impl RemoteNode for OlderNode {
-    async fn call(&self, request: client::Request, _: Scope) -> Result<Value, Failure> {
-        if request.method() == "kv.winners" {
-            let cause = "there is no such method".to_owned();
-            return Err(NodeProblem::InvalidRequest { cause }.into());
-        }
-        self.0.call(request).await
-    }
-
-    async fn subscribe(
-        &self,
-        _: Option<TopicRef>,
-        _: Scope,
-    ) -> Result<Box<dyn RemoteEvents>, Failure> {
-        Ok(Box::new(NoEvents))
-    }
-
-    fn profile(&self) -> &Profile {
-        self.0.profile()
-    }
-
-    fn is_brief(&self) -> bool {
-        false
-    }
-
-    fn is_lost(&self) -> bool {
-        false
-    }
-
-    fn now(&self) -> UnixMs {
-        self.0.now()
-    }
-}
-
-#[derive(Debug)]
-struct NoEvents;
-
-#[async_trait]
-impl RemoteEvents for NoEvents {
-    async fn next(&mut self) -> Option<crate::views::NodeEvent> {
-        None
-    }
-}
-
-#[tokio::test(start_paused = true)]
-async fn no_reader_believes_a_node_that_cannot_list_the_winners() {
-    let (desk, _pi) = desk_and_pi().await;
-    let own = [Trusted::Person(desk.client.author())];
-    let older = Client::remote(OlderNode(desk.client.clone()));
-    assert_eq!(outcomes(&older, &own).await, [Err(Code::Request); 3]);
 }

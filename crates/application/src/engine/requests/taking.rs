@@ -365,7 +365,7 @@ mod tests {
             let taken = home.local.take_first_message(&event, &home.topic).await;
             assert_eq!(taken.expect("a working store"), is_new);
         }
-        // That is the form of 0.2.0, which shows as one message.
+        // The content has only the summary, which shows as one message.
         let store = home.store.as_ref();
         let received = first_messages::list_received(store).await.expect("read");
         let messages = received[0].messages_with_posts(store, person(1)).await;

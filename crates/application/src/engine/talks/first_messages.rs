@@ -38,7 +38,7 @@ pub(crate) const TEXT_CHARS_MAX: usize = 500;
 /// The most deleted messages whose times are remembered.
 const GONE_MAX: usize = 100;
 
-/// The highest count in the summary. Release 0.2.0 ignores a summary with a higher one.
+/// The highest count in the summary. A node of 0.5.0 ignores a summary with a higher one.
 const POSTS_MAX: usize = 10;
 
 /// A first message: the start of a post's text, and the number of its files.
@@ -79,7 +79,8 @@ fn may_travel(c: char) -> bool {
 /// The content of a seal: all messages of one person in one talk.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Sealed {
-    /// The newest message, and the number of messages. Release 0.2.0 sends and reads only this.
+    /// The newest message, and the number of messages. A node of 0.5.0 needs it, and a stored seal may have
+    /// nothing else.
     #[serde(flatten)]
     summary: FirstMessage,
     /// Oldest first.
@@ -182,8 +183,8 @@ impl ReceivedMessages {
         me: AuthorId,
     ) -> Result<Vec<(Message, Option<EventOrder>)>, StoreError> {
         if self.messages.is_empty() && self.summary.posts > 0 {
-            // Release 0.2.0 sends only a summary, without the time of the post. So any earlier post of the author
-            // counts as its post.
+            // A stored seal may have only a summary, without the time of the post. Any earlier post of the author
+            // then counts as its post.
             let message = Message::new(self.order.at(), &self.summary.text, self.summary.files);
             let post = newest_post(store, me, self.talk(), self.by, message.at).await?;
             return Ok(vec![(message, post)]);

@@ -30,23 +30,12 @@ const UDP_MAX: Duration = Duration::from_secs(2);
 const MULTICAST_MAX: Duration = Duration::from_secs(1);
 
 /// Compares this machine's clock with the members' clocks, as far as a running node knows them.
-pub(super) async fn clock(doctor: &Doctor, node: Option<&Node>) -> Outcome {
-    let peers = match node {
-        Some(node) if node.status.clock.members > 0 => return judge::clock(&node.status.clock),
-        // A node of an older version reports only how far each peer's clock is off, so estimate from that.
-        Some(node) => node.client.all_peers().await,
-        None => Ok(Vec::new()),
-    };
-    match peers {
-        Ok(peers) => {
-            let ahead_ms = peers.iter().filter_map(|peer| peer.clock_skew_ms).collect();
-            judge::clock(&ClockView::of(
-                ahead_ms,
-                doctor.probe.is_clock_synchronised(),
-            ))
-        }
-        Err(failure) => Outcome::fails(judge::finding_of(&failure)).with_cause(Cause::Node),
-    }
+pub(super) fn clock(doctor: &Doctor, node: Option<&Node>) -> Outcome {
+    let alone = || ClockView::of(Vec::new(), doctor.probe.is_clock_synchronised());
+    let estimate = node
+        .map(|node| node.status.clock)
+        .filter(|it| it.members > 0);
+    judge::clock(&estimate.unwrap_or_else(alone))
 }
 
 /// Checks the port of the running node, or whether the ports that a node would need are free.

@@ -9,8 +9,7 @@ use crate::{
 
 /// Checks the push notifications. Returns `None` if no browser has subscribed to them.
 pub(super) async fn check(client: &dyn NodeReports) -> Option<Outcome> {
-    // Errors are ignored. A node of an older version does not know this request, and the check in `web` reports any
-    // other failure.
+    // A failure is ignored here, because the check in `web` reports it.
     judge(client.check_push().await.ok()?)
 }
 

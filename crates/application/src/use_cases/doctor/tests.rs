@@ -411,12 +411,8 @@ async fn files_show_their_room_and_what_stops_fetching() {
 async fn a_node_that_hangs_is_named() {
     let waiting = |view: &mut ExplainView| view.topic.standing = Some(Standing::Waiting);
     type Hangs = fn(&Request) -> bool;
-    let table: [(Hangs, CheckName); 4] = [
+    let table: [(Hangs, CheckName); 3] = [
         (|asked| matches!(asked, Request::Status), CheckName::Node),
-        (
-            |asked| matches!(asked, Request::Peers { .. }),
-            CheckName::Clock,
-        ),
         (
             |asked| matches!(asked, Request::Explain { .. }),
             CheckName::PrivateTopics,

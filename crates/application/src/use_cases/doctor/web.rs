@@ -4,7 +4,7 @@ use kukuri_domain::UnixMs;
 
 use super::Outcome;
 use crate::{
-    Code, Failure,
+    Failure,
     catalogue::{causes::Cause, findings::Finding},
     use_cases::doctor::{NodeReports, Probe},
     views::WebObservation,
@@ -14,8 +14,6 @@ use crate::{
 pub(super) async fn check(client: &dyn NodeReports) -> Option<Outcome> {
     match client.check_web().await {
         Ok(observed) => observed.map(|observed| judge(observed, client.now())),
-        // A node of an older version does not know this request.
-        Err(failure) if failure.code == Code::Request => None,
         Err(failure) => Some(closed(&failure)),
     }
 }

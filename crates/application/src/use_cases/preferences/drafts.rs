@@ -5,7 +5,7 @@
 //! through which the user's devices sync. That topic keeps an overwritten entry for 30 days, long after the message may
 //! have been deleted.
 //!
-//! Releases up to 0.4.0 share their drafts. A node shows such a draft if it has none of its own. When the user changes
+//! The devices' topic may still hold shared drafts. A node shows such a draft if it has none of its own. When the user changes
 //! or clears it here, the node deletes the shared one, which would otherwise come back after sending.
 //!
 //! `pending` and `set_pending` read and write the local entry. They have these names because other preferences wait in

@@ -25,7 +25,7 @@ use crate::{
 /// The moves that were made on this device, by the id of the new topic.
 const OWN_MOVES: RecordKey<BTreeMap<TopicId, Move>> = record_key("preferences/moves");
 
-/// The prefix of a shared [`Move`], before the id of the new topic. A device with version 0.4.0 carries it out.
+/// The prefix of a shared [`Move`], before the id of the new topic. A device with version 0.5.0 reads it.
 pub(super) const MOVE: &str = "move/";
 
 /// The prefix of a dismissal; the id of the event that caused the warning follows.

@@ -121,7 +121,7 @@ pub(super) async fn switch_off(place: &Place, console: Console) -> Result<(), Fa
 enum Node {
     Told,
     Absent,
-    /// It does not answer, or is of an earlier release.
+    /// It does not answer, or the request failed.
     NotTold,
 }
 

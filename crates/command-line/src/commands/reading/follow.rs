@@ -7,7 +7,7 @@ use std::convert::Infallible;
 use chrono::Local;
 use kukuri_application::views::{Arrival, NamedTopic, NodeEvent, PostView, TopicEvent, TopicView};
 use kukuri_node::{
-    Client, Code, Failure,
+    Client, Failure,
     client::{Cursor, Followed, ReadQuery, Scope},
 };
 use kukuri_terminal::{
@@ -59,7 +59,7 @@ pub(super) async fn run(args: &ProfileArgs, options: &ReadOptions<'_>) -> Result
 struct State {
     query: ReadQuery,
     has_begun: bool,
-    /// `None` with the node of an earlier release, which has only its events.
+    /// `None` until the first node has answered.
     cursor: Option<Cursor>,
     /// What was printed apart from the cursor, which may come to it later.
     shown: Shown,
@@ -133,18 +133,11 @@ impl Follower<'_> {
     /// Takes the cursor of the last run, or else that of this moment.
     async fn set_cursor(&mut self) -> Result<(), Failure> {
         let saved = self.outlet.load(&self.topic)?.unwrap_or_default().pop();
-        let needs_cursor = self.options.following.cursor.is_some();
-        let cursor = match self.client.arrivals(&self.state.query.topic, None, 1).await {
-            Ok(now) => saved.unwrap_or(now.cursor),
-            Err(failure) if failure.code == Code::Request && !needs_cursor => {
-                self.outlet.console.remark(&say!(
-                    "the running node is an older kukuri, so messages can be missed while it restarts",
-                    "動作中のノードは古い kukuri のため、再起動の間のメッセージを取りこぼすことがあります"
-                ));
-                return Ok(());
-            }
-            Err(failure) => return Err(failure),
-        };
+        let now = self
+            .client
+            .arrivals(&self.state.query.topic, None, 1)
+            .await?;
+        let cursor = saved.unwrap_or(now.cursor);
         self.outlet.save(&self.topic, [cursor].into_iter())?;
         self.state.cursor = Some(cursor);
         Ok(())
@@ -195,9 +188,7 @@ impl Follower<'_> {
         }
         let post = read_again(self.client, &self.topic, post).await;
         self.tell(&post, arrival, None).await?;
-        if self.state.cursor.is_some() {
-            self.state.shown.ids.push(post.event.id());
-        }
+        self.state.shown.ids.push(post.event.id());
         Ok(())
     }
 

@@ -54,9 +54,8 @@ pub(super) async fn erase(args: &ProfileArgs, topic: &str, is_agreed: bool) -> R
         if left.iter().any(|it| it.id == topic.id && it.is_replaced) {
             warning = format!("{warning}\n{}", render::leaving::erasure_of_replaced());
         }
-        // A node of an earlier version cannot count them, which must not keep anybody from erasing.
-        let only_here = client.files_only_here(Some(by.clone())).await.ok();
-        let warning = match render::files_only_here(only_here) {
+        let only_here = client.files_only_here(Some(by.clone())).await?;
+        let warning = match render::files_only_here(Some(only_here)) {
             Some(files) if is_agreed => {
                 console.remark(&files);
                 warning

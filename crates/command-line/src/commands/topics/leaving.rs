@@ -54,8 +54,7 @@ async fn leave_now(
     } else {
         Default::default()
     };
-    // A node of an earlier release cannot tell.
-    let mut requests = client.sent_requests().await.unwrap_or_default();
+    let mut requests = client.sent_requests().await?;
     requests.retain(|sent| sent.through.contains(&view.id) && !sent.is_undelivered);
     for sent in &requests {
         console.remark(&render::still_waits(sent));
@@ -69,11 +68,7 @@ async fn leave_now(
             let flushing = mailbox::flush(client, &topic, mailbox::FLUSH_WITHIN);
             waiting::announced(console, waiting::for_servers(), flushing).await;
         }
-        // A node of an earlier release cannot tell.
-        unconfirmed = client
-            .unconfirmed_messages(&topic)
-            .await
-            .unwrap_or_default();
+        unconfirmed = client.unconfirmed_messages(&topic).await?;
     }
     if let Some(messages) = render::leaving::unconfirmed(&unconfirmed) {
         console.remark(&messages);

@@ -16,7 +16,6 @@ use kukuri_node::{Client, Failure};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
     console::{Console, aside},
-    failure::is_older_node,
     language::chosen,
     qr,
     references::post_ref,
@@ -69,7 +68,7 @@ impl<'a> Target<'a> {
                 }
             }
             Self::Name(topic, text) => {
-                // Earlier versions joined such a text as a name, and a script may still name that topic.
+                // A profile may have a topic whose name begins like a link, which stays usable.
                 if is_meant_as_link(text) && !is_public && client.topic(topic).await.is_err() {
                     return Err(TopicProblem::DamagedLink.into());
                 }
@@ -88,18 +87,6 @@ async fn confirm_public(client: &Client, topic: &TopicRef) -> Result<(), Failure
     let Err(failure) = client.check_join(topic).await else {
         return Ok(());
     };
-    if is_older_node(&failure) {
-        // That node cannot check the name, so only a name that cannot be a typo for a private topic passes.
-        let joined = client.topics().await?;
-        let is_new =
-            matches!(topic, TopicRef::Name(name) if joined.iter().all(|it| it.name != *name));
-        let has_private = joined.iter().any(|it| it.visibility == Visibility::Private);
-        return if is_new && has_private {
-            Err(failure)
-        } else {
-            Ok(())
-        };
-    }
     if let Some(Problem::Topic(TopicProblem::UnconfirmedPublicTopic { topic })) =
         failure.problem.as_deref()
         && has_terminal()

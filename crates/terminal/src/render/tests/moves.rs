@@ -62,10 +62,10 @@ fn a_move_names_who_lacks_each_message() {
         old_topic_id: id,
         by: named(2, "mika"),
         words: None,
-        unconfirmed: vec!["of an older node".to_owned()],
+        unconfirmed: Vec::new(),
         messages: Vec::new(),
     };
-    assert!(move_offer(&offer).contains("\n  of an older node\n"));
+    assert_eq!(crate::render::moves::left_behind(&offer), None);
     offer.messages.push(UnconfirmedMessage {
         expires_at: None,
         id: EventId([0xab; 32]),

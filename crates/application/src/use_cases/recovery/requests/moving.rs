@@ -38,7 +38,7 @@ impl Running {
             old_topic_id: old.id,
             by: self.stored.get_author(claim.by).await?,
             words,
-            // Pages of older versions read only this field, which has the texts that nobody has confirmed.
+            // This field has the texts that nobody has confirmed.
             unconfirmed: messages
                 .iter()
                 .filter(|it| !it.is_confirmed_by_any)

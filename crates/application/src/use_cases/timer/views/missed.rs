@@ -1,7 +1,7 @@
 //! Finds the posts that have missed the timer: they never expire, although the topic had a timer when they were
 //! written.
 //!
-//! That happens if the writer's device was offline while the timer was set, or runs 0.3.0 or older. Every reader marks
+//! That happens if the writer's device was offline while the timer was set. Every reader marks
 //! such a post, and its writer is told so that they can delete it. Must never make the post expire.
 
 use std::collections::BTreeSet;
