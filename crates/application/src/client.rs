@@ -57,29 +57,31 @@ use crate::Code;
 pub use crate::{
     engine::EntryWrite,
     use_cases::{
+        account::preferences::INBOX_MARKS_MAX,
         context::{PAGE_POSTS_MAX, Profile, Services},
         devices::requests::DeviceAdmission,
-        entries::{Entries, EntryForm, EntryQuery, PAGE_ENTRIES_MAX, WRITES_MAX},
         files::{FileForm, Playback},
-        posts::{
-            arrivals::{Arrivals, ArrivedPost, Cursor},
-            bookmarks::BookmarkQuery,
-            read::{Before, Posts, ReadQuery},
-            search::FindQuery,
+        lookup::scope::Scope,
+        messages::{
+            posts::{
+                arrivals::{Arrivals, ArrivedPost, Cursor},
+                bookmarks::BookmarkQuery,
+                read::{Before, Posts, ReadQuery},
+                search::FindQuery,
+            },
+            unread::inbox::InboxQuery,
         },
-        preferences::INBOX_MARKS_MAX,
-        scope::Scope,
-        unread::inbox::InboxQuery,
+        values::{Entries, EntryForm, EntryQuery, PAGE_ENTRIES_MAX, WRITES_MAX},
     },
 };
 use crate::{
     engine::{Engine, Ports},
     ports::{Clock, EventStore, TopicBook},
     use_cases::{
-        browsers::{BrowserServices, Browsers},
         context::{Local, Running, Stored},
+        devices::browsers::{BrowserServices, Browsers},
         files::{FileServices, Library},
-        operations::Operations,
+        maintenance::operations::Operations,
         topics::last_sync,
     },
 };

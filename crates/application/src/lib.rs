@@ -30,6 +30,9 @@ pub use client::Client;
 pub use kukuri_ports as ports;
 pub use kukuri_protocol as protocol;
 pub use use_cases::{
-    backup, browsers, doctor, erase, export_disk, files, keys, mailbox, notices, operations,
-    pairing, profile, rescue,
+    account::{erase_profile as erase, keys, profile},
+    devices::{browsers, pairing},
+    files, mailbox,
+    maintenance::{backup, doctor, export_disk, operations, rescue},
+    messages::notifications as notices,
 };

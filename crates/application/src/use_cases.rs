@@ -9,7 +9,7 @@
 //! | layer | modules |
 //! |---|---|
 //! | subjects | [`posts`], [`topics`], [`members`] and others, and the `requests` of each service |
-//! | shared reads | [`topic_views`] and [`delivery`]; then [`scope`]; each service's `views`; and [`lookup`] |
+//! | shared reads | [`topics::views`] and [`delivery`]; then [`scope`]; each service's `views`; and [`lookup`] |
 //! | context | [`context`], which holds the services |
 //! | services | [`files`], [`talks`], [`recovery`] and others, without their `requests` and `views` |
 //!
@@ -21,43 +21,15 @@
 //! The use cases must never depend on `client`. Their modules form no cycle, by imports or by calls of the context's
 //! methods.
 
-pub mod backup;
-pub mod browsers;
-pub(crate) mod clock_changes;
-pub(crate) mod community;
-pub(crate) mod confirmations;
+pub(crate) mod account;
 pub(crate) mod context;
-pub(crate) mod delivery;
-pub(crate) mod device_record;
 pub(crate) mod devices;
-pub mod doctor;
-pub(crate) mod entries;
-pub mod erase;
-pub(crate) mod erasing;
-pub(crate) mod export;
-pub mod export_disk;
 pub mod files;
-pub mod keys;
-pub(crate) mod last_copies;
 pub(crate) mod lookup;
 pub mod mailbox;
-pub(crate) mod mailbox_record;
-pub(crate) mod members;
-pub mod notices;
-pub mod operations;
-pub mod pairing;
-pub(crate) mod people;
-pub(crate) mod pins;
-pub(crate) mod posts;
-pub(crate) mod preferences;
-pub mod profile;
-pub(crate) mod recovery;
-pub mod rescue;
-pub(crate) mod scope;
-pub(crate) mod shared_texts;
+pub(crate) mod maintenance;
+pub(crate) mod membership;
+pub(crate) mod messages;
 pub(crate) mod talks;
-pub(crate) mod timer;
-pub(crate) mod topic_views;
 pub(crate) mod topics;
-pub(crate) mod unconfirmed;
-pub(crate) mod unread;
+pub(crate) mod values;

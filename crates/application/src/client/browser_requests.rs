@@ -1,7 +1,7 @@
 //! The methods that the web server calls for a browser: signing in and out, push notifications, and its requests.
 //!
 //! The server runs in the node's process, so none of these is offered on the control socket. The sessions themselves
-//! are kept by `use_cases::browsers`.
+//! are kept by `use_cases::devices::browsers`.
 
 use std::collections::BTreeSet;
 
@@ -18,8 +18,8 @@ use crate::{
     Failure,
     catalogue::{Language, problems::BrowserProblem},
     use_cases::{
-        browsers::{Attendance, Browsers, RequestKey, SignInStep},
         context::Local,
+        devices::browsers::{Attendance, Browsers, RequestKey, SignInStep},
         files::FileForm,
         lookup::topics::by_id,
     },

@@ -24,10 +24,12 @@ use crate::{
     Failure,
     engine::TopicHandle,
     use_cases::{
+        account::preferences,
         context::{Local, Running},
-        lookup::topics::names_circle,
-        preferences,
-        scope::{Scope, hider},
+        lookup::{
+            scope::{Scope, hider},
+            topics::names_circle,
+        },
     },
     views::{NodeEvent, TopicEvent},
 };

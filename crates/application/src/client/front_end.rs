@@ -14,10 +14,12 @@ use crate::{
     catalogue::problems::{AttachmentProblem, BrowserProblem, FrontEndProblem},
     use_cases::{
         context::Local,
-        entries::EntryQuery,
-        posts::{bookmarks::BookmarkQuery, read::ReadQuery, search::FindQuery},
-        scope::Scope,
-        unread::inbox::InboxQuery,
+        lookup::scope::Scope,
+        messages::{
+            posts::{bookmarks::BookmarkQuery, read::ReadQuery, search::FindQuery},
+            unread::inbox::InboxQuery,
+        },
+        values::EntryQuery,
     },
 };
 

@@ -2,7 +2,7 @@
 //!
 //! The *provider* is the device that already has the account, and the *guest* is the new one. `provider` makes a
 //! ticket, waits for the guest and admits it. [`wait_for_topics`] then waits until the guest has the user's topics. The
-//! guest's side is in `use_cases::pairing`.
+//! guest's side is in `use_cases::devices::pairing`.
 //!
 //! The account's key travels over the pairing link and in no other way. It must never be sent before the guest is on
 //! the list of the user's devices. The guest gets neither access to a private topic nor a member key before it has
@@ -21,7 +21,7 @@ use super::Client;
 use crate::{
     Code, Failure,
     catalogue::problems::OperationProblem,
-    use_cases::{context::Local, operations::Progress},
+    use_cases::{context::Local, maintenance::operations::Progress},
     views::{DeviceKind, OperationKind, OperationResult, PairingOffer, Step},
 };
 

@@ -15,7 +15,7 @@ use crate::Code;
 use crate::{
     Failure,
     catalogue::problems::NodeProblem,
-    use_cases::{context::Profile, scope::Scope},
+    use_cases::{context::Profile, lookup::scope::Scope},
     views::NodeEvent,
 };
 

@@ -54,7 +54,7 @@ use crate::{
     },
     engine::Condition,
     ports::{Crop, PreviewSize},
-    use_cases::{entries::Listed, posts::forward::Consent},
+    use_cases::{messages::posts::forward::Consent, values::Listed},
     views::{
         AuthorView, AutoBackupView, BackupLacks, BackupView, BookmarkView, BrowserOffer,
         BrowserView, BrowsersView, CandidatesView, ChecksView, CircleMember, CommunityNews,

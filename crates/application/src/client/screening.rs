@@ -23,12 +23,12 @@ use crate::{
     use_cases::{
         context::Stored,
         devices::requests::DeviceAdmission,
-        entries::Entries,
-        posts::{
+        lookup::scope::Scope,
+        messages::posts::{
             arrivals::{Arrivals, ArrivedPost},
             read::Posts,
         },
-        scope::Scope,
+        values::Entries,
     },
     views::{self, AuthorView, TopicEvent},
 };

@@ -12,8 +12,8 @@ use crate::{
     Failure,
     engine::EntryWrite,
     use_cases::{
-        entries::{EntryForm, check_count},
-        posts::read::ReadQuery,
+        messages::posts::read::ReadQuery,
+        values::{EntryForm, check_count},
     },
     views::{
         EntryView, FoundedView, InviteView, PeerView, PostView, SyncView, TicketView, TopicView,

@@ -33,9 +33,8 @@ use crate::{
         profile::{FakeNode, FakeProfile},
     },
     use_cases::{
-        backup::Replace,
-        operations::Progress,
-        pairing::{accept, parse_ticket},
+        devices::pairing::{accept, parse_ticket},
+        maintenance::{backup::Replace, operations::Progress},
     },
     views::{
         Alert, DeliveryView, InboxItemView, NameMark, Notice, NoticeKind, NotifyLevel, ParentState,

@@ -20,7 +20,7 @@ use crate::{
         Language,
         problems::{BrowserProblem, FileProblem},
     },
-    use_cases::browsers::{
+    use_cases::devices::browsers::{
         BrowserRecord, BrowserStore, JournalEntry, PushError, PushService, WebAddress, WebListener,
     },
     views::{BrowserId, PushForm, PushOutcome, WebObservation, WebReach},
@@ -219,11 +219,13 @@ pub async fn contract(store: &dyn BrowserStore) {
         last_used_at: UnixMs(4),
         tunnel_until: Some(UnixMs(5)),
         invites: vec![(TopicId([5; 32]), EventId([6; 32]))],
-        mailboxes: vec![crate::use_cases::browsers::MailboxChanges::of_proposal(
-            kukuri_domain::topic::GroupId([5; 32]),
-            Vec::new(),
-            vec!["wss://one.example".parse().expect("a URL")],
-        )],
+        mailboxes: vec![
+            crate::use_cases::devices::browsers::MailboxChanges::of_proposal(
+                kukuri_domain::topic::GroupId([5; 32]),
+                Vec::new(),
+                vec!["wss://one.example".parse().expect("a URL")],
+            ),
+        ],
         revertible_until: Some(UnixMs(6)),
         journal: vec![JournalEntry {
             request: "7".to_owned(),

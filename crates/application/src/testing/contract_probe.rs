@@ -7,7 +7,7 @@ use std::{io::ErrorKind, net::SocketAddr, time::Duration};
 use super::{deadline, within};
 use crate::{
     ports::{RelayKind, UdpTarget},
-    use_cases::doctor::{NodeState, Probe, RelayError, VaultState},
+    use_cases::maintenance::doctor::{NodeState, Probe, RelayError, VaultState},
 };
 
 /// The limit for a host that never answers.

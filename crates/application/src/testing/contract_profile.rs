@@ -17,14 +17,18 @@ use crate::{
         JoinedTopic, SecretBytes, SecretName,
     },
     use_cases::{
-        backup::{
-            ArchiveReader, ArchiveWriter, Archives, AutoSettings, AutoState, BackupFolders,
-            FileLedger, ListedArchive,
+        account::{
+            erase_profile,
+            keys::{import_identity, load_identity},
+            profile::{ProfileFiles, ProfileState, StagedDatabase},
         },
-        erase,
-        keys::{import_identity, load_identity},
-        operations::Progress,
-        profile::{ProfileFiles, ProfileState, StagedDatabase},
+        maintenance::{
+            backup::{
+                ArchiveReader, ArchiveWriter, Archives, AutoSettings, AutoState, BackupFolders,
+                FileLedger, ListedArchive,
+            },
+            operations::Progress,
+        },
     },
     views::Step,
 };
@@ -133,7 +137,7 @@ pub async fn check_profiles(first: Arc<dyn ProfileFiles>, second: Arc<dyn Profil
     store.close().await.expect("closed");
 
     assert_eq!(first.exists().await, Ok(true));
-    let erased = erase::erase(first.as_ref()).await.expect("erased");
+    let erased = erase_profile::erase(first.as_ref()).await.expect("erased");
     assert!(erased.kept.is_empty(), "{erased:?}");
     assert_eq!(first.exists().await, Ok(false));
     assert_eq!(first.state(), Ok(ProfileState::default()));

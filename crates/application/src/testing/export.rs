@@ -13,7 +13,7 @@ use super::lock;
 use crate::{
     Client, Failure,
     catalogue::problems::UserFileProblem,
-    use_cases::{
+    use_cases::maintenance::{
         export_disk::{ExportDisk, ExportFolder, INDEX_PAGE},
         operations::Progress,
     },

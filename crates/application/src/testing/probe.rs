@@ -17,7 +17,9 @@ use crate::{
     Failure,
     catalogue::problems::BrowserProblem,
     ports::{Reason, RelayKind, UdpTarget},
-    use_cases::doctor::{DatabaseFile, FileRoom, NodeState, Probe, RelayError, VaultState},
+    use_cases::maintenance::doctor::{
+        DatabaseFile, FileRoom, NodeState, Probe, RelayError, VaultState,
+    },
     views::{AutoBackupView, SiteObservation, TopicView},
 };
 

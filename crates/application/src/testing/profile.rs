@@ -44,15 +44,19 @@ use crate::{
         StoreError, TopicBook,
     },
     use_cases::{
-        backup::{ArchiveReader, ArchiveWriter, Archives, Extracted, SealedFiles},
-        browsers::BrowserServices,
+        account::{
+            keys::{ProfileKeys, open_or_create_keys},
+            profile::{
+                FileCensus, ProfileFiles, ProfileState, SavedKeys, Snapshot, StagedDatabase,
+                StagedFiles,
+            },
+        },
+        devices::browsers::BrowserServices,
         files::{FileServices, FileSettings},
-        keys::{ProfileKeys, open_or_create_keys},
         mailbox::MailboxServices,
-        operations::Progress,
-        profile::{
-            FileCensus, ProfileFiles, ProfileState, SavedKeys, Snapshot, StagedDatabase,
-            StagedFiles,
+        maintenance::{
+            backup::{ArchiveReader, ArchiveWriter, Archives, Extracted, SealedFiles},
+            operations::Progress,
         },
     },
     views::{BackupView, Step},

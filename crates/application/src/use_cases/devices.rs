@@ -8,7 +8,7 @@
 //! A *full* device has the member key of the devices' topic, and can decrypt all the person's other member keys with
 //! it. A *limited* device is sent no member keys, so it only reads and writes.
 //!
-//! 1. A pairing adds a device to the devices' topic (`admission`; the new device's side is `use_cases::pairing`).
+//! 1. A pairing adds a device to the devices' topic (`admission`; the new device's side is `use_cases::devices::pairing`).
 //! 2. Each sync first looks for removed devices in the membership logs (`own_keys`, `closing`). If a full device is
 //!    lost or any device is stolen, the devices' topic is *closed*: steps 4 and 5 stop until the user pairs the devices
 //!    again.
@@ -27,20 +27,24 @@
 
 mod admission;
 mod bookmarks;
+pub mod browsers;
 mod check;
 mod closing;
 mod descriptions;
 mod entries;
 mod keys;
+pub(crate) mod known_devices;
 pub(crate) mod lost_keys;
 mod merge;
 mod names;
 mod old_keys;
 mod overview;
 pub(crate) mod own_keys;
+pub mod pairing;
 mod places;
 mod reading;
 mod records;
+pub(crate) mod recovery;
 mod removal;
 mod report;
 pub(crate) mod requests;
@@ -64,8 +68,8 @@ use crate::{
         Engine, EntryWrite, GroupHandle, Ports, Roster, Stopped, TopicHandle, talks::all_talks,
     },
     use_cases::{
-        device_record::{Record, Status},
-        preferences::{self, json, write},
+        account::preferences::{self, json, write},
+        devices::known_devices::{Record, Status},
     },
     views::{Standing, TopicEvent},
 };

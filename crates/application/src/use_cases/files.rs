@@ -34,6 +34,7 @@ mod forwarding;
 mod holders;
 mod inventory;
 mod keeping;
+pub(crate) mod last_copies;
 mod library;
 mod links;
 mod members;
@@ -64,7 +65,7 @@ use crate::{
     Failure,
     engine::{Engine, EventFilter, Ports, TopicHandle, lock, reserve::DiskReserve},
     ports::{FileKey, FileNetwork, FileStore, Metering, Pictures},
-    use_cases::{export_disk::ExportDisk, preferences::Reader},
+    use_cases::{account::preferences::Reader, maintenance::export_disk::ExportDisk},
     views::{Availability, FileProgress, Standing, TopicEvent},
 };
 use holders::Holders;

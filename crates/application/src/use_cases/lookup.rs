@@ -6,4 +6,5 @@
 
 pub(crate) mod people;
 pub(crate) mod rosters;
+pub(crate) mod scope;
 pub(crate) mod topics;

@@ -7,7 +7,7 @@
 //! encrypted (*sealed*) for the member devices of the topic. `docs/reference/mailbox.md` has the format and the rules.
 //!
 //! 1. The user adds relays to a topic (`requests`). A new relay must first pass a `trial`. The choice is stored in
-//!    `mailbox_record`, and proposed to the other members, whose users accept or decline it.
+//!    `mailbox::record`, and proposed to the other members, whose users accept or decline it.
 //! 2. Whenever the choices or the topics change, this file works out which relays each topic uses, and tells the
 //!    `driver`. A direct message (a *talk*) inherits the relays of the private topics that its two people share.
 //! 3. The `driver` connects to the relays, and carries out what the state machine `protocol::mailbox` decides.
@@ -24,6 +24,7 @@ mod jobs;
 mod mutes;
 mod opening;
 mod parcels;
+pub(crate) mod record;
 mod requests;
 mod trial;
 mod views;
@@ -47,8 +48,8 @@ use crate::{
     },
     ports::NostrRelays,
     use_cases::{
-        mailbox_record::{CHOICES, Choices, TopicChoice},
-        recovery::{MailboxHolds, Recovery},
+        devices::recovery::{MailboxHolds, Recovery},
+        mailbox::record::{CHOICES, Choices, TopicChoice},
         talks::Talks,
     },
     views::TopicEvent,

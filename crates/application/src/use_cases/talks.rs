@@ -71,7 +71,7 @@ use crate::{
         talks::{Talk, all_talks, find_talk},
         topic_names::{Naming, notes_name},
     },
-    use_cases::{files::Library, recovery::Recovery},
+    use_cases::{devices::recovery::Recovery, files::Library},
     views::Standing,
 };
 use answering::standing_in;

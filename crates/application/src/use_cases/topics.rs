@@ -1,14 +1,16 @@
 //! The requests about whole topics.
 //!
 //! `join` and `links` join a public topic, `list` lists the joined ones, and `rename` names them. `leave` leaves a
-//! topic, `unheard` says whether a member knows of that, and `erase` deletes it. `sync` waits for one exchange with the
+//! topic, `unheard` says whether a member knows of that, and `erase_topic` deletes it. `sync` waits for one exchange with the
 //! members, `last_sync` remembers when one succeeded, and `status` reports on the node and its connections.
 //! `similar` improves the error for a topic that is not joined.
 //!
-//! Founding a private topic and accepting an invite are in `members`.
+//! Founding a private topic and accepting an invite are in `membership`.
 
 mod clock_dispute;
-mod erase;
+pub(crate) mod community;
+pub(crate) mod describe;
+mod erase_topic;
 mod join;
 pub(crate) mod last_sync;
 mod leave;
@@ -19,3 +21,4 @@ mod similar;
 mod status;
 mod sync;
 mod unheard;
+pub(crate) mod views;

@@ -1,6 +1,6 @@
 //! Notifications and the unread count, which a front end shows while the user is not looking at the conversation.
 //!
-//! `Client::alerts` produces them, and `use_cases::notices` turns a [`Notice`] into text.
+//! `Client::alerts` produces them, and `use_cases::messages::notifications` turns a [`Notice`] into text.
 
 use kukuri_domain::{EventId, TopicId};
 use serde::{Deserialize, Serialize};

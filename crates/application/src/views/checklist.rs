@@ -2,7 +2,7 @@
 //!
 //! It has a *line* for each private topic that the removed device may know. A line names the next step, its *cure*, and
 //! the members who have *heard* of the removal. Only those members refuse the device. A line is *open* while a step is
-//! left. `use_cases::recovery` builds the list, and explains the steps.
+//! left. `use_cases::devices::recovery` builds the list, and explains the steps.
 
 use kukuri_domain::{AuthorId, PeerId, TopicId, TopicName};
 use serde::{Deserialize, Serialize};

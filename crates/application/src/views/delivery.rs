@@ -1,6 +1,6 @@
 //! The views of how far one of the user's own posts has been delivered: a count for its icon, and who has received it.
 //!
-//! `use_cases::delivery` computes them from the receipts that other devices send.
+//! `use_cases::messages::delivery` computes them from the receipts that other devices send.
 
 use kukuri_domain::UnixMs;
 use serde::{Deserialize, Serialize};

@@ -2,7 +2,7 @@
 //!
 //! The *owner key* that founded a topic cannot be revoked. So if a thief has it, the owner *recreates* the topic. The
 //! old one then shows a warning, and each member decides whether to *move* to the new one or to stay.
-//! `use_cases::recovery` explains the steps.
+//! `use_cases::devices::recovery` explains the steps.
 
 use kukuri_domain::{EventId, TopicId, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};

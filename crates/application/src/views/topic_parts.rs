@@ -1,7 +1,7 @@
 //! The parts of a [`TopicView`], and the one function that builds it from them.
 //!
 //! [`TopicState`] comes from the engine, or from the database while no node is running. [`TopicDetails`] comes from
-//! the services above the engine, and `use_cases::topic_views` collects it. [`TopicView`] documents the fields.
+//! the services above the engine, and `use_cases::topics::views` collects it. [`TopicView`] documents the fields.
 
 use kukuri_domain::{
     ClockView, Epoch, TopicId, TopicKeys, TopicName, peer::ConnectionState, topic::Visibility,

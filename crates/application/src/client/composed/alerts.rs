@@ -29,7 +29,7 @@ use crate::Code;
 use crate::{
     Failure,
     client::{Client, events::NodeEvents},
-    use_cases::{context::PAGE_POSTS_MAX, scope::Scope},
+    use_cases::{context::PAGE_POSTS_MAX, lookup::scope::Scope},
     views::{
         Alert, Arrival, AuthorView, Changed, FirstLine, NameMark, NodeEvent, Notice, NoticeKind,
         NotificationView, NotifyLevel, PostView, RequestView, TopicEvent, Withdrawal, one_line,

@@ -17,7 +17,7 @@ use crate::{
     client::Client,
     use_cases::{
         context::Local,
-        doctor::{Doctor, NodeReports},
+        maintenance::doctor::{Doctor, NodeReports},
     },
     views::{
         AuthorView, ChecksView, ExplainView, OwnDevicesView, PeerView, PushObservation, StatusView,

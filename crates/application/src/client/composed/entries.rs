@@ -6,7 +6,7 @@ use crate::{
     Failure,
     client::Client,
     engine::{EntryWrite, reserved_keys::check_writable},
-    use_cases::entries::{Entries, EntryQuery, PAGE_ENTRIES_MAX, WRITES_MAX},
+    use_cases::values::{Entries, EntryQuery, PAGE_ENTRIES_MAX, WRITES_MAX},
     views::EntryView,
 };
 

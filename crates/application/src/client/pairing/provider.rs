@@ -27,10 +27,12 @@ use crate::{
     engine::best_addresses,
     ports::{PairingGuest, PairingLink, PairingListener, SecretBytes},
     use_cases::{
-        keys::{load_identity, random_secret},
-        operations::Progress,
-        pairing::derive_words,
-        profile::ProfileFiles,
+        account::{
+            keys::{load_identity, random_secret},
+            profile::ProfileFiles,
+        },
+        devices::pairing::derive_words,
+        maintenance::operations::Progress,
     },
     views::{DeviceKind, Loss, Step},
 };

@@ -15,7 +15,9 @@ use crate::{
         profile::{FakeNode, FakeProfile, Fault},
         vault::VaultFault,
     },
-    use_cases::{backup::Replace, pairing::*, profile::ProfileFiles as _},
+    use_cases::{
+        account::profile::ProfileFiles as _, devices::pairing::*, maintenance::backup::Replace,
+    },
     views::{DeviceKind, Loss, OperationResult, PairingOffer},
 };
 

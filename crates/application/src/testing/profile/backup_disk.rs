@@ -17,7 +17,7 @@ use crate::{
     },
     client::Client,
     ports::{BackupKey, KeyParams, SecretBytes},
-    use_cases::backup::{
+    use_cases::maintenance::backup::{
         ArchiveReader, ArchiveWriter, Archives as _, AutoBackups, AutoSettings, AutoState,
         BackupFolder, BackupFolders, FileLedger, ListedArchive, OnBytes, SealedFiles,
     },

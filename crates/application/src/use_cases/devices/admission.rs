@@ -16,7 +16,7 @@ use kukuri_protocol::{
 
 use super::{Devices, descriptions::Description, places::Reviewed};
 use crate::{
-    Failure, catalogue::problems::DeviceProblem, use_cases::device_record::Status,
+    Failure, catalogue::problems::DeviceProblem, use_cases::devices::known_devices::Status,
     views::DeviceKind,
 };
 

@@ -18,7 +18,7 @@ use crate::{
     Failure,
     engine::Roster,
     ports::TopicBook,
-    use_cases::device_record::{DeviceCheck, Record, Status},
+    use_cases::devices::known_devices::{DeviceCheck, Record, Status},
 };
 
 /// The user's devices at the moment at which she reports a theft.

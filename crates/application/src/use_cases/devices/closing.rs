@@ -17,7 +17,7 @@ use kukuri_protocol::safeguard::Safeguard;
 
 use super::{lost_keys::is_exposed, own_keys::OwnKeys};
 use crate::{
-    use_cases::device_record::{Record, Removal, Status},
+    use_cases::devices::known_devices::{Record, Removal, Status},
     views::DeviceKind,
 };
 

@@ -14,7 +14,7 @@ use crate::{
     Failure,
     catalogue::problems::DeviceProblem,
     engine::{EntryWrite, talks::all_talks},
-    use_cases::device_record::{Record, Removal},
+    use_cases::devices::known_devices::{Record, Removal},
     views::DeviceKind,
 };
 

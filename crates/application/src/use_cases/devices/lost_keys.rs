@@ -12,7 +12,7 @@ use kukuri_domain::{AuthorId, DeviceId};
 use super::own_keys::{OwnKey, OwnKeys};
 use crate::{
     engine::Roster,
-    use_cases::device_record::{Record, Removal},
+    use_cases::devices::known_devices::{Record, Removal},
 };
 
 /// Whether a thief may have the member key: a removed device had it, and the user has not said that it was wiped.

@@ -13,7 +13,7 @@ use kukuri_domain::{DeviceId, UnixMs, roster::MemberKey};
 use super::{Devices, PrivateTopic};
 use crate::{
     Failure,
-    use_cases::device_record::{OldKeys, Record, Removal},
+    use_cases::devices::known_devices::{OldKeys, Record, Removal},
 };
 
 impl Devices {

@@ -14,7 +14,7 @@ use super::{Devices, PrivateTopic, entries::Entries, merge::Item};
 use crate::{
     Failure,
     engine::talks::all_talks,
-    use_cases::device_record::{Record, Status},
+    use_cases::devices::known_devices::{Record, Status},
     views::{ChecklistView, DeviceKind, OwnDeviceView, OwnDevicesView},
 };
 

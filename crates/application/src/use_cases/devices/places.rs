@@ -21,7 +21,7 @@ use super::{
 use crate::{
     Failure,
     engine::GroupError,
-    use_cases::device_record::{Record, Status},
+    use_cases::devices::known_devices::{Record, Status},
 };
 
 /// The state after the membership logs were checked for lost devices.

@@ -17,7 +17,7 @@ use super::{
 use crate::{
     Failure,
     catalogue::problems::DeviceProblem,
-    use_cases::device_record::{Record, Removal, Status},
+    use_cases::devices::known_devices::{Record, Removal, Status},
     views::{DeviceRemovedView, Loss},
 };
 

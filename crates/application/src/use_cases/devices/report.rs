@@ -20,7 +20,7 @@ use crate::{
     Failure,
     engine::{Roster, members, topic_names::list_left},
     ports::{EventStore, RecordKey, TopicBook},
-    use_cases::device_record::{Record, THEFT_REPORTED_WITHIN_MS},
+    use_cases::devices::known_devices::{Record, THEFT_REPORTED_WITHIN_MS},
     views::Role,
 };
 

@@ -21,7 +21,7 @@ use crate::{
     catalogue::problems::DeviceProblem,
     engine::Roster,
     ports::{GroupSecretName, TopicBook, founded_name},
-    use_cases::device_record::{Record, Removal, Status, devices_topics},
+    use_cases::devices::known_devices::{Record, Removal, Status, devices_topics},
     views::{DeviceKind, KeyKind, Loss, MissingKeyView},
 };
 

@@ -23,9 +23,8 @@ use crate::{
         store::StoreFault,
     },
     use_cases::{
-        backup::Replace,
-        operations::Progress,
-        pairing::{accept, parse_ticket},
+        devices::pairing::{accept, parse_ticket},
+        maintenance::{backup::Replace, operations::Progress},
     },
     views::{DeviceKind, Loss, OwnDeviceView, OwnDevicesView, PostView, Standing},
 };

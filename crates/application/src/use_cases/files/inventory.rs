@@ -18,7 +18,7 @@ use super::{FileServices, FileSettings, authors::Authors, policy::DAY_MS};
 use crate::{
     Failure,
     ports::{EventStore, FileKey, FileRecord, FileStatus, FileUse, FileUseQuery, TopicBook},
-    use_cases::doctor::FileRoom,
+    use_cases::maintenance::doctor::FileRoom,
     views::FileUsage,
 };
 

@@ -39,7 +39,7 @@ use crate::{
         FileUseQuery, ForgottenFile, NoPicture, Pictures, PreviewSize, StagedFile, TopicBook,
         Treatment,
     },
-    use_cases::backup::BackedUpFiles,
+    use_cases::maintenance::backup::BackedUpFiles,
     views::{Availability, FileState, FileUsage},
 };
 

@@ -29,8 +29,10 @@ use crate::{
     },
     use_cases::{
         context::{Local, PAGE_POSTS_MAX, Running, Stored},
-        lookup::rosters::group_of,
-        scope::{Scope, Source},
+        lookup::{
+            rosters::group_of,
+            scope::{Scope, Source},
+        },
     },
     views::{
         FileDetails, FileProgress, FileUsage, FileView, ForgottenView, InspectedFile, PhotosView,

@@ -12,7 +12,7 @@ use tokio::{sync::watch, time::timeout};
 use super::Files;
 use crate::{
     Failure,
-    use_cases::mailbox_record::CHOICES,
+    use_cases::mailbox::record::CHOICES,
     views::{FileView, PostView},
 };
 

@@ -34,7 +34,7 @@ use crate::{
         FileChange, FileKey, FileStatus, FileUse, FileUseQuery, RecordKey, Route, UsedBy,
         circles::{Founders, read_circle},
     },
-    use_cases::preferences::Reader,
+    use_cases::account::preferences::Reader,
     views::TopicEvent,
 };
 

@@ -21,7 +21,7 @@ use crate::{
     ports::{JoinedTopic, circles::Founders},
     use_cases::{
         context::{Running, Stored},
-        device_record,
+        devices::known_devices,
     },
     views::LeftTopicView,
 };
@@ -138,7 +138,7 @@ impl Stored {
         if matches!(topic, TopicRef::Name(name) if name.is_of_devices()) {
             // The private topic through which the user's devices sync is replaced when a device is lost, and the old
             // ones keep the same name. Only the current one is meant.
-            let current = device_record::current_topic(self.book.as_ref()).await?;
+            let current = known_devices::current_topic(self.book.as_ref()).await?;
             joined.retain(|topic| {
                 topic.visibility == Visibility::Public || Some(topic.id) == current
             });

@@ -32,10 +32,12 @@ use crate::{
     },
     ports::{Identity, OwnEvents, StoreError},
     use_cases::{
-        confirmations::{CHECKED_BYTES_MAX, has_confirmed},
-        devices::Devices,
-        mailbox_record::{CHOICES, Choices, OUTCOMES, TopicChoice},
-        recovery::{MailboxHolds, is_notice, is_warning},
+        devices::{
+            Devices,
+            recovery::{MailboxHolds, is_notice, is_warning},
+        },
+        mailbox::record::{CHOICES, Choices, OUTCOMES, TopicChoice},
+        messages::receipt_queries::{CHECKED_BYTES_MAX, has_confirmed},
         talks::Talks,
     },
     views::{Changed, NodeEvent, TopicEvent},

@@ -12,7 +12,7 @@ use crate::{
     Failure,
     engine::{Ports, talks::find_talk},
     ports::EntryPage,
-    use_cases::{devices::Devices, preferences::MUTED},
+    use_cases::{account::preferences::MUTED, devices::Devices},
 };
 
 /// The most topics whose mutes are read.

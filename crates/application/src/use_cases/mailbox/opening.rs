@@ -16,7 +16,7 @@ use tokio::{sync::Notify, time::timeout};
 use super::{Mailboxes, driver::Request};
 use crate::{
     Failure,
-    use_cases::mailbox_record::{CHOICES, Choices},
+    use_cases::mailbox::record::{CHOICES, Choices},
 };
 
 /// The longest time between two passes while a direct message waits to open.

@@ -27,7 +27,7 @@ use crate::{
     engine::{GroupError, TopicHandle, talks::all_talks},
     use_cases::{
         context::{Local, Running, Stored},
-        mailbox_record::{Choices, find_proposal},
+        mailbox::record::{Choices, find_proposal},
     },
     views::{BrowserId, Changed, MailboxView, NodeEvent, Standing, SwitchedOnView, UnfitRelay},
 };

@@ -14,7 +14,7 @@ use crate::{
     engine::Roster,
     use_cases::{
         context::Stored,
-        mailbox_record::{CHOICES, Choices, OUTCOMES, Proposal, find_proposal},
+        mailbox::record::{CHOICES, Choices, OUTCOMES, Proposal, find_proposal},
     },
     views::{MailboxFailure, MailboxProposal, MailboxRelay, MailboxRelayState, MailboxView},
 };

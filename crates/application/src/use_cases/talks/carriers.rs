@@ -16,7 +16,7 @@ use crate::{
     catalogue::problems::TalkProblem,
     engine::{Engine, Ports, TopicHandle, members, talks::all_talks},
     ports::EventStore,
-    use_cases::recovery::{Gate, Recovery},
+    use_cases::devices::recovery::{Gate, Recovery},
     views::Standing,
 };
 

@@ -26,7 +26,7 @@ use crate::{
     },
     engine::{TopicHandle, requests::all_sent},
     ports::{Page, RecordKey},
-    use_cases::preferences::json,
+    use_cases::account::preferences::json,
     views::{Hold, TopicEvent},
 };
 

@@ -16,7 +16,7 @@ use crate::{
         requests::ReceivedRequest,
         talks::{Talk, all_talks},
     },
-    use_cases::recovery::Thefts,
+    use_cases::devices::recovery::Thefts,
     views::{Changed, Cure, NodeEvent, Standing},
 };
 

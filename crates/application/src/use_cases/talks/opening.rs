@@ -40,7 +40,7 @@ use crate::{
         },
     },
     ports::RecordKey,
-    use_cases::preferences::json,
+    use_cases::account::preferences::json,
     views::Standing,
 };
 

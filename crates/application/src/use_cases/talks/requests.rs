@@ -23,7 +23,7 @@ use crate::{
     },
     use_cases::{
         context::{Running, Stored, apart},
-        scope::Scope,
+        lookup::scope::Scope,
     },
     views::{
         Changed, FoundedView, InvitedView, NodeEvent, RequestView, SentRequestView, TopicView,

@@ -29,7 +29,7 @@ use crate::{
         talks::{Talk, all_talks},
     },
     ports::{FileKey, Page},
-    use_cases::recovery::Thefts,
+    use_cases::devices::recovery::Thefts,
     views::{Standing, TopicEvent},
 };
 

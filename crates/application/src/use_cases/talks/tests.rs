@@ -35,10 +35,9 @@ use crate::{
         vault::FakeIdentity,
     },
     use_cases::{
-        backup::Replace,
-        keys::open_or_create_keys,
-        operations::Progress,
-        pairing::{accept, parse_ticket},
+        account::keys::open_or_create_keys,
+        devices::pairing::{accept, parse_ticket},
+        maintenance::{backup::Replace, operations::Progress},
     },
     views::{Alert, Loss, NoticeKind, RequestView, Standing, TalkView, TopicView},
 };

@@ -19,7 +19,7 @@ use crate::{
         talks::{Talk, all_talks},
         topic_names::{Naming, notes_name},
     },
-    use_cases::recovery::Thefts,
+    use_cases::devices::recovery::Thefts,
 };
 
 /// Picks the notes in use. The oldest topic wins, so that a new device does not replace the existing notes.

@@ -1,6 +1,6 @@
 //! Adds to the view of a topic what is known about it as a direct message (a *talk*).
 //!
-//! `topic_views` calls this. The store has the other person, the messages that are not posts yet (`first_messages`),
+//! `topics::views` calls this. The store has the other person, the messages that are not posts yet (`first_messages`),
 //! and the talks with the same person that this one has replaced (`earlier`). Whether the other person has joined, and
 //! whether the talk is over, follows from its membership log, so only a running node adds that.
 

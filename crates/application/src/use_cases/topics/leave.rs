@@ -1,6 +1,6 @@
 //! Leaves a topic, and lets an owner return to a private topic that they have left or were removed from.
 //!
-//! Leaving ends the membership and keeps the topic's events on this device, until `erase` deletes them. To return
+//! Leaving ends the membership and keeps the topic's events on this device, until `erase_topic` deletes them. To return
 //! without an invite, the user needs the *owner key*, with which the topic was founded.
 
 #[cfg(test)]

@@ -12,8 +12,7 @@ use crate::{
     engine::topic_names::check_name,
     use_cases::{
         context::{Local, Stored},
-        lookup::topics::JoinTarget,
-        scope::Scope,
+        lookup::{scope::Scope, topics::JoinTarget},
     },
     views::TopicView,
 };

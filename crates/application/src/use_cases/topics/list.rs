@@ -10,8 +10,7 @@ use crate::{
     Failure,
     use_cases::{
         context::{Local, Running, Stored},
-        lookup::topics::names_circle,
-        scope::Scope,
+        lookup::{scope::Scope, topics::names_circle},
     },
     views::TopicView,
 };

@@ -9,9 +9,9 @@ use crate::{
     catalogue::problems::TopicProblem,
     engine::topic_names::{self, NameTaken, check_name},
     use_cases::{
+        account::preferences::{Named, Nickname},
         context::Running,
         lookup::rosters::group_of,
-        preferences::{Named, Nickname},
     },
     views::TopicView,
 };

@@ -11,7 +11,7 @@ use crate::{
     engine::Roster,
     use_cases::{
         context::{Local, Running, Stored},
-        scope::Scope,
+        lookup::scope::Scope,
     },
     views::{
         AuthorView, DiscoveryView, ExplainView, PeerView, ProcessView, Standing, StatusView,

@@ -30,8 +30,10 @@ use crate::{
     ports::StoreError,
     use_cases::{
         context::{Running, apart},
-        files::Files,
-        last_copies::writes::{count_undelivered, has_recipient},
+        files::{
+            Files,
+            last_copies::writes::{count_undelivered, has_recipient},
+        },
     },
     views::{MissingFiles, Standing, SyncView},
 };

@@ -10,7 +10,7 @@ use kukuri_domain::TopicRef;
 use crate::{
     Failure,
     ports::{FileUse, FileUseQuery, UsedBy},
-    use_cases::{context::Local, scope::Scope},
+    use_cases::{context::Local, lookup::scope::Scope},
     views::KeptFiles,
 };
 

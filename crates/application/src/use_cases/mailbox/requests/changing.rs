@@ -16,9 +16,9 @@ use crate::{
     catalogue::problems::MailboxProblem,
     engine::TopicHandle,
     use_cases::{
+        account::preferences::{json, write},
         context::Running,
-        mailbox_record::{CHOICES, Choices, MailboxChanges, find_proposal},
-        preferences::{json, write},
+        mailbox::record::{CHOICES, Choices, MailboxChanges, find_proposal},
     },
     views::{BrowserId, MailboxChangeView, Standing},
 };

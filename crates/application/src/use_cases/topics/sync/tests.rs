@@ -19,7 +19,7 @@ use crate::{
         pairing::FakeLink,
         profile::{FakeNode, FakeProfile},
     },
-    use_cases::preferences::write,
+    use_cases::account::preferences::write,
     views::Standing,
 };
 

@@ -1,0 +1,112 @@
+//! Answers a browser's repeated request with its first answer, so that a retry after a lost connection writes nothing
+//! twice.
+//!
+//! The page gives each request an id, and sends it again if no answer arrives. Answers are kept only in memory. To
+//! survive a restart, a post's event id is also written to a *journal* on the disk, after signing and before the
+//! commit. After a crash, the request was carried out if and only if the store has that event.
+
+use std::{
+    collections::VecDeque,
+    sync::{Arc, Mutex, PoisonError},
+};
+
+use kukuri_domain::{EventId, TopicId};
+use serde_json::Value;
+use tokio::sync::OnceCell;
+
+use super::Browsers;
+use crate::{
+    Failure, catalogue::problems::NodeProblem, use_cases::devices::browsers::JournalEntry,
+    views::BrowserId,
+};
+
+/// The most answers, and the most journal entries, that are kept for one browser.
+const REQUESTS_MAX: usize = 256;
+
+const ID_BYTES_MAX: usize = 64;
+
+/// A request of a browser, by the id that its page made.
+#[derive(Debug, Clone)]
+pub struct RequestKey {
+    browser: BrowserId,
+    request: String,
+}
+
+impl RequestKey {
+    /// The key of a request.
+    ///
+    /// # Errors
+    /// [`Code::Request`](crate::Code::Request) for an id that is empty or too long.
+    pub fn new(browser: BrowserId, request: String) -> Result<Self, Failure> {
+        if !(1..=ID_BYTES_MAX).contains(&request.len()) {
+            let cause = format!("the id of a request has 1 to {ID_BYTES_MAX} bytes");
+            return Err(NodeProblem::InvalidRequest { cause }.into());
+        }
+        Ok(Self { browser, request })
+    }
+}
+
+/// The latest answers to one browser, oldest first.
+#[derive(Default)]
+pub(super) struct Answers(Mutex<VecDeque<(String, Arc<OnceCell<Value>>)>>);
+
+impl Answers {
+    /// Returns the cell that holds the answer to a request, and adds an empty one for a new request.
+    fn slot(&self, request: &str) -> Arc<OnceCell<Value>> {
+        let mut answers = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some((_, slot)) = answers.iter().find(|(id, _)| id == request) {
+            return slot.clone();
+        }
+        if answers.len() == REQUESTS_MAX {
+            answers.pop_front();
+        }
+        let slot = Arc::new(OnceCell::new());
+        answers.push_back((request.to_owned(), slot.clone()));
+        slot
+    }
+}
+
+impl Browsers {
+    /// Runs `work` unless the request has succeeded before. A repeat waits for a first try that is under way.
+    pub(crate) async fn once(
+        &self,
+        key: &RequestKey,
+        work: impl Future<Output = Result<Value, Failure>>,
+    ) -> Result<Value, Failure> {
+        let slot = self.session(&key.browser).await?.answers.slot(&key.request);
+        slot.get_or_try_init(|| work).await.cloned()
+    }
+
+    /// Records the event that was signed for a request.
+    ///
+    /// It replaces the entry of an earlier try, whose event was signed but never stored.
+    pub(crate) async fn journal(
+        &self,
+        key: &RequestKey,
+        topic: TopicId,
+        event: EventId,
+    ) -> Result<(), Failure> {
+        self.update_record(&key.browser, |record| {
+            let journal = &mut record.journal;
+            let request = key.request.clone();
+            journal.retain(|entry| entry.request != request);
+            journal.drain(..journal.len().saturating_sub(REQUESTS_MAX - 1));
+            journal.push(JournalEntry {
+                request,
+                topic,
+                event,
+            });
+        })
+        .await
+    }
+
+    /// The event that was signed for a request, if any.
+    pub(crate) async fn journalled(
+        &self,
+        key: &RequestKey,
+    ) -> Result<Option<JournalEntry>, Failure> {
+        let state = self.state().await?;
+        let mut journal = state.record(&key.browser)?.journal.iter();
+        Ok(journal.find(|entry| entry.request == key.request).cloned())
+    }
+}

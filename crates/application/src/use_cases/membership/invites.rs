@@ -1,0 +1,163 @@
+//! The requests that found a private topic, make and list its invites, and join a topic by an invite.
+//!
+//! A *ticket* is the text of an invite. This file adds to it the addresses at which the newcomer can reach members.
+//! Each invite also has five *safety words*, which the two people compare by voice to rule out an impostor. Must never
+//! put a ticket or a key into a log message or an error.
+
+use kukuri_domain::{
+    TopicName, TopicRef, UnixMs,
+    roster::{Act, Ticket},
+};
+use kukuri_protocol::{
+    json::record_key,
+    membership::{Command, Done},
+};
+
+use crate::{
+    Failure,
+    catalogue::problems::TalkProblem,
+    engine::{
+        add_addresses, is_on_loopback,
+        local::LocalReader,
+        members,
+        talks::all_talks,
+        topic_names::{naming, naming_of_founded},
+    },
+    ports::RecordKey,
+    use_cases::{
+        account::preferences::InviteLabel,
+        context::{Local, Running, apart, safety_words},
+        lookup::{people::NameCache, rosters::group_of},
+    },
+    views::{InviteView, TicketView, TopicView},
+};
+
+/// The prefix of the record with the safety words of an invite that this device made; the invite's id follows.
+///
+/// The words are stored, and not derived from the membership log, because that log also has invites that stand for
+/// members' requests for a new key after a theft. An admin must hear the words of those from the member, and never see
+/// them on the screen.
+const WORDS: RecordKey<String> = record_key("invite-words/").expendable();
+
+impl Local {
+    /// Lists the invites of a topic that can still be used, or with `all` also the ended, used and revoked ones.
+    pub(crate) async fn list_invites(
+        &self,
+        topic: &TopicRef,
+        all: bool,
+    ) -> Result<Vec<InviteView>, Failure> {
+        let mut invites = members::invites(&self.find_readable_roster(topic).await?.1);
+        let mut names = NameCache::of(self.stored());
+        invites.retain(|invite| all || !invite.is_closed);
+        let preferences = self.stored().preferences().await?;
+        let local = LocalReader::new(self.stored().store.as_ref());
+        for invite in &mut invites {
+            invite.label = preferences.invite_label(invite.id).await?;
+            if !invite.is_closed {
+                invite.words = local.get(WORDS.join(invite.id)).await?;
+            }
+            names.fill(&mut invite.by).await?;
+            for author in &mut invite.used_by {
+                names.fill(author).await?;
+            }
+        }
+        Ok(invites)
+    }
+}
+
+impl Running {
+    /// Founds a private topic called `name`.
+    ///
+    /// `local_name` is another name for it on this device, and `spelling` is the name as the user typed it.
+    pub(crate) async fn create_private_topic(
+        &self,
+        name: TopicName,
+        local_name: Option<TopicName>,
+        spelling: Option<&str>,
+    ) -> Result<TopicView, Failure> {
+        let engine = self.engine.clone();
+        let naming = naming_of_founded(&name, local_name)?;
+        let founded = name.clone();
+        let topic = apart(async move { Ok(engine.found_as(&founded, naming).await?) }).await?;
+        self.keep_spelling(&topic, &name, spelling).await;
+        self.build_topic_view(&topic).await
+    }
+
+    pub(crate) async fn accept_ticket(
+        &self,
+        ticket: &str,
+        local_name: Option<TopicName>,
+    ) -> Result<TopicView, Failure> {
+        let ticket = Ticket::parse(ticket, self.is_on_loopback().await)?;
+        self.refuse_moved_from(ticket.group.local_id()).await?;
+        let naming = naming(&ticket.name, local_name.clone())?;
+        let engine = self.engine.clone();
+        let topic = apart(async move { Ok(engine.accept_as(ticket, naming).await?) }).await?;
+        // Somebody who was removed and is invited again still has the topic under its old name, so rename it.
+        if let Some(name) = local_name.filter(|name| *name != topic.name()) {
+            self.devices.rename(&topic, name).await?;
+        }
+        self.build_topic_view(&topic).await
+    }
+
+    /// Makes an invite, and returns its ticket. With `once`, only one person can join by it.
+    pub(crate) async fn create_invite(
+        &self,
+        topic: &TopicRef,
+        once: bool,
+        expires_at: Option<UnixMs>,
+        label: Option<&str>,
+    ) -> Result<TicketView, Failure> {
+        let label = label.map(InviteLabel::new).transpose()?;
+        let topic = self.resolve_handle(topic).await?;
+        let group = group_of(&topic)?;
+        let talks = all_talks(self.stored.store.as_ref()).await?;
+        if talks.iter().any(|talk| talk.topic == topic.keys().id) {
+            return Err(TalkProblem::InviteToTalk { talk: topic.name() }.into());
+        }
+        // The statement states its end in seconds, where 0 means never.
+        let until = expires_at.map_or(0, UnixMs::secs);
+        let Done::Invited(mut ticket) = group.command(Command::Invite { once, until }).await?
+        else {
+            return Err(Failure::unexpected("no ticket was made"));
+        };
+        let is_on_loopback = self.is_on_loopback().await;
+        add_addresses(self.network.as_ref(), &mut ticket.peers, is_on_loopback).await;
+        let id = ticket.group;
+        let invite = ticket.secret.key();
+        let words = safety_words::derive(id, invite).await?;
+        // Find the new `Invite` statement, under whose id the label and the safety words are stored.
+        let log = group.roster().await?.log;
+        let statements = log.iter().flat_map(|log| log.statements());
+        let mut invites = statements.filter(
+            |statement| matches!(statement.act(), Act::Invite { key, .. } if *key == invite),
+        );
+        let id = invites.next().map(|statement| statement.id());
+        let id = id.ok_or_else(|| Failure::unexpected("no invite was made"))?;
+        if let Some(label) = label {
+            self.label_invite(id, label).await?;
+        }
+        let expires_at = (until != 0).then(|| UnixMs(until * 1_000));
+        let local = self.engine.local();
+        local.set(WORDS.join(id), Some(&words), expires_at).await?;
+        let spelling = self
+            .stored
+            .spell_name(topic.keys().id, &ticket.name)
+            .await?;
+        let text = ticket.encode_spelled(&spelling, is_on_loopback)?;
+        Ok(TicketView {
+            ticket: text.as_str().to_owned(),
+            id,
+            once,
+            expires_at,
+            words,
+            // Only an invite that expires gets a rendezvous point, at which the newcomer can find any member.
+            has_meeting_place: until != 0,
+        })
+    }
+
+    /// Whether this node is on the loopback interface, as in tests. Only then may tickets name loopback addresses.
+    pub(crate) async fn is_on_loopback(&self) -> bool {
+        is_on_loopback(self.network.as_ref()).await
+    }
+}

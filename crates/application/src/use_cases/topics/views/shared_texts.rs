@@ -1,0 +1,110 @@
+//! Reads the title and the description that admins have given private topics.
+//!
+//! `kukuri_domain::shared_text` has the rule by which a write counts. A text stays when its admin leaves, and stops
+//! counting when she is removed.
+
+use std::collections::BTreeMap;
+
+use kukuri_domain::{
+    EntryKey, TopicId, TopicName,
+    shared_text::{DESCRIPTION_KEY, SharedText, TITLE_KEY},
+    topic::Visibility,
+};
+
+use crate::{
+    Failure,
+    engine::{members, talks::all_talks, topic_names::is_talk_name},
+    use_cases::{
+        account::preferences::{Named, Names},
+        context::Stored,
+    },
+    views::{SharedTextView, topic_parts::SharedTexts},
+};
+
+impl Stored {
+    /// Returns the texts of each of `groups`, which are private topics that are not direct messages.
+    pub(super) async fn load_shared_texts(
+        &self,
+        groups: &[TopicId],
+        names: &Names,
+    ) -> Result<BTreeMap<TopicId, SharedTexts>, Failure> {
+        let mut all = BTreeMap::new();
+        for &topic in groups {
+            let texts = self.find_shared_texts(topic, &[TITLE_KEY, DESCRIPTION_KEY]);
+            all.insert(topic, texts.await?);
+        }
+        if all.values().all(|texts| texts.title.is_none()) {
+            return Ok(all);
+        }
+        // An admin could give a topic the title of another of the user's topics, and so get messages that were meant
+        // for that one. Collect what all topics are called, to find such namesakes. The view of a single topic needs
+        // this too, because front ends show its title.
+        let mut called = Vec::new();
+        for topic in self.book.list_joined().await? {
+            let is_group = topic.visibility == Visibility::Private && !is_talk_name(&topic.name);
+            let title = match all.get(&topic.id) {
+                Some(texts) => texts.title.clone(),
+                None if is_group => self.find_shared_texts(topic.id, &[TITLE_KEY]).await?.title,
+                None => None,
+            };
+            let nickname = names.get(Named::Topic(topic.id));
+            let shown = nickname.or(title.map(|title| title.text));
+            called.extend(shown.map(|shown| (topic.id, comparable(&shown))));
+            called.push((topic.id, comparable(topic.name.as_str())));
+        }
+        // A direct message is shown under the name of its person.
+        for talk in all_talks(self.store.as_ref()).await? {
+            let nickname = names.get(Named::Person(talk.person));
+            let shown = nickname.or(self.get_author(talk.person).await?.name);
+            called.extend(shown.map(|shown| (talk.topic, comparable(&shown))));
+        }
+        for (topic, texts) in &mut all {
+            let title = texts.title.as_ref().map(|title| comparable(&title.text));
+            texts.has_namesake = called
+                .iter()
+                .any(|(other, text)| other != topic && Some(text) == title.as_ref());
+        }
+        Ok(all)
+    }
+
+    /// Reads only the texts whose keys are `wanted`.
+    async fn find_shared_texts(
+        &self,
+        topic: TopicId,
+        wanted: &[&str],
+    ) -> Result<SharedTexts, Failure> {
+        let mut keys = Vec::new();
+        for &key in wanted {
+            keys.push(EntryKey::new(key).map_err(Failure::unexpected)?);
+        }
+        let writes = self.store.entries_of(topic, keys).await?;
+        let mut texts = SharedTexts::default();
+        if writes.is_empty() {
+            return Ok(texts);
+        }
+        let admins = members::editors(&self.load_roster(topic).await?.unwrap_or_default());
+        for write in &writes {
+            let Some(entry) = write.event.entry() else {
+                continue;
+            };
+            let (which, field) = if entry.key.as_str() == TITLE_KEY {
+                (SharedText::Title, &mut texts.title)
+            } else {
+                (SharedText::Description, &mut texts.description)
+            };
+            if let Some(text) = which.read(&entry, &admins) {
+                let by = self.get_author(entry.rank.author).await?;
+                let revision = write.event.id();
+                *field = Some(Box::new(SharedTextView { text, by, revision }));
+            }
+        }
+        Ok(texts)
+    }
+}
+
+/// Normalises a title as a name is, so that capitals and a leading `#` or `@` make no difference.
+pub(super) fn comparable(text: &str) -> String {
+    let text = text.trim_start_matches('@');
+    let name = text.parse::<TopicName>();
+    name.map_or_else(|_| text.to_lowercase(), |name| name.to_string())
+}
