@@ -11,6 +11,38 @@ type Graph = BTreeMap<String, BTreeSet<String>>;
 /// The floors of `application`, from the bottom up. `testing` stands above them.
 const FLOORS: [&str; 5] = ["catalogue", "views", "engine", "use_cases", "client"];
 
+/// The subjects of the use cases, and the two modules that all of them share.
+const SUBJECTS: [&str; 12] = [
+    "account",
+    "context",
+    "devices",
+    "files",
+    "lookup",
+    "mailbox",
+    "maintenance",
+    "membership",
+    "messages",
+    "talks",
+    "topics",
+    "values",
+];
+
+/// The subjects that only group modules, which must form no cycle with each other either.
+const GROUPS: [&str; 3] = ["account", "maintenance", "messages"];
+
+/// The parts of the other subjects that count as modules of their own.
+const APART: [&str; 9] = [
+    "devices/browsers",
+    "devices/known_devices",
+    "devices/pairing",
+    "devices/recovery",
+    "files/last_copies",
+    "lookup/scope",
+    "mailbox/record",
+    "topics/community",
+    "topics/describe",
+];
+
 /// How the use cases name a `Stored`, a `Running` or a `Local` before a call.
 const RECEIVERS: [&str; 6] = [
     "self.",
@@ -68,7 +100,8 @@ fn the_use_cases_form_no_cycle() {
     let mut graph = Graph::new();
     for (module, code) in &modules {
         let used = graph.entry(module.clone()).or_default();
-        used.extend(names_after(code, "use_cases::"));
+        let paths = code.split("use_cases::").skip(1).flat_map(paths_of);
+        used.extend(paths.map(|path| module_of(&path)));
         // In other files, `self` is a service.
         if code.contains("context::") {
             let called = context_calls(code);
@@ -77,10 +110,14 @@ fn the_use_cases_form_no_cycle() {
         }
         used.remove(module);
     }
-    assert!(graph["posts"].contains("context"), "{graph:?}");
+    let subjects = graph.keys().filter_map(|module| module.split('/').next());
+    assert_eq!(BTreeSet::from_iter(subjects), BTreeSet::from(SUBJECTS));
+    assert!(APART.iter().all(|it| graph.contains_key(*it)), "{graph:?}");
+    let posts = &graph["messages/posts"];
+    assert!(posts.contains("context"), "{graph:?}");
     assert!(graph["talks"].contains("devices"), "{graph:?}");
     // No import can make this edge: `resolve_writable` does.
-    assert!(graph["posts"].contains("recovery/requests"), "{graph:?}");
+    assert!(posts.contains("devices/recovery/requests"), "{graph:?}");
     assert_eq!(cycles(graph), Graph::new());
 }
 
@@ -122,7 +159,22 @@ fn imports_are_read_in_every_form() {
     let code = "use crate::{a::{X, y}, b,\n    c::Z,\n};\nfn f() { crate::d::g(h, i) }";
     assert_eq!(
         Vec::from_iter(names_after(code, "crate::")),
-        ["a", "b", "c", "d"]
+        ["a", "a", "b", "c", "d"]
+    );
+}
+
+#[test]
+fn an_import_leads_to_the_module_that_has_it() {
+    let tree = "{devices::{Devices, recovery::{self, requests::A}}, messages::posts::send::B,\n}; other::C";
+    let modules = paths_of(tree).into_iter().map(|path| module_of(&path));
+    assert_eq!(
+        Vec::from_iter(modules),
+        [
+            "devices",
+            "devices/recovery",
+            "devices/recovery/requests",
+            "messages/posts"
+        ]
     );
 }
 
@@ -176,26 +228,42 @@ fn imports(folder: &str, parent: &str) -> Graph {
     graph
 }
 
-/// The code of each file of the use cases, with its module. The `requests` and the `views` of a service stand above
-/// `context`, which holds that service, so each counts as a module of its own.
+/// The code of each file of the use cases, with its module. Its relative imports get their whole paths.
 fn use_case_files() -> Vec<(String, String)> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates/application/src/use_cases");
     let read = |file: PathBuf| {
         let path = file.strip_prefix(&root).expect("it lies there");
         let path = path.with_extension("");
         let names = Vec::from_iter(path.iter().map(|name| name.to_string_lossy()));
-        let mut code = code_in(&file, &[]);
-        let module = match names.get(1) {
-            Some(part) if part == "requests" || part == "views" => format!("{}/{part}", names[0]),
-            Some(_) => names[0].to_string(),
-            None => {
-                code = code.replace("\nuse super::", "\nuse use_cases::");
-                names[0].to_string()
-            }
-        };
-        (module, code)
+        let own = names.join("::");
+        let parent = names[..names.len() - 1]
+            .iter()
+            .map(|name| format!("{name}::"));
+        let parent = String::from_iter(parent);
+        let code = code_in(&file, &[])
+            .replace("\nuse super::", &format!("\nuse_cases::{parent}"))
+            .replace("\nuse ", &format!("\nuse_cases::{own}::"));
+        (module_of(&names.join("/")), code)
     };
     files_in(&root, &[]).into_iter().map(read).collect()
+}
+
+/// The module to which a path below `use_cases` belongs. The `requests` and the `views` of a service stand above
+/// `context`, which holds that service, so each counts as a module of its own.
+fn module_of(path: &str) -> String {
+    let mut names = path.split('/');
+    let mut module = names.next().unwrap_or_default().to_owned();
+    for name in names {
+        let part = format!("{module}/{name}");
+        if !(GROUPS.contains(&module.as_str())
+            || APART.contains(&part.as_str())
+            || ["requests", "views"].contains(&name))
+        {
+            break;
+        }
+        module = part;
+    }
+    module
 }
 
 /// The methods that the code gives to `Stored`, `Running` and `Local`, without the private ones.
@@ -256,21 +324,31 @@ fn code_in(path: &Path, skipped: &[&str]) -> String {
 
 /// The segment after `parent` in every path.
 fn names_after(code: &str, parent: &str) -> impl Iterator<Item = String> {
-    let paths = code.split(parent).skip(1).flat_map(|rest| {
-        let mut paths = vec![rest];
-        let mut depth = 0;
-        for (at, sign) in rest.char_indices() {
-            depth += i32::from(sign == '{') - i32::from(sign == '}');
-            match (depth, sign) {
-                (0, _) => break,
-                (1, '{' | ',') => paths.push(rest[at + 1..].trim_start()),
-                _ => {}
-            }
+    let paths = code.split(parent).skip(1).flat_map(paths_of);
+    paths.filter_map(|path| path.split('/').next().map(str::to_owned))
+}
+
+/// The paths of the import at the start of a text, with `/` between their segments.
+fn paths_of(text: &str) -> Vec<String> {
+    let mut paths = Vec::new();
+    let mut depth = 0;
+    for (at, sign) in text.char_indices() {
+        depth += i32::from(sign == '{') - i32::from(sign == '}');
+        match (depth, sign) {
+            (0, _) => break,
+            (1, '{' | ',') => paths.extend(paths_of(text[at + 1..].trim_start())),
+            _ => {}
         }
-        paths
-    });
-    let names = paths.map(|path| path.chars().take_while(is_name).collect::<String>());
-    names.filter(|name| !name.is_empty())
+    }
+    let name = String::from_iter(text.chars().take_while(is_name));
+    if !name.is_empty() {
+        let below = text[name.len()..].strip_prefix("::").map(paths_of);
+        paths.extend(below.iter().flatten().map(|path| format!("{name}/{path}")));
+        if paths.is_empty() {
+            paths.push(name);
+        }
+    }
+    paths
 }
 
 fn is_name(sign: &char) -> bool {

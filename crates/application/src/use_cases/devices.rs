@@ -8,7 +8,7 @@
 //! A *full* device has the member key of the devices' topic, and can decrypt all the person's other member keys with
 //! it. A *limited* device is sent no member keys, so it only reads and writes.
 //!
-//! 1. A pairing adds a device to the devices' topic (`admission`; the new device's side is `use_cases::devices::pairing`).
+//! 1. A pairing adds a device to the devices' topic (`admission`; the new device's side is `pairing`).
 //! 2. Each sync first looks for removed devices in the membership logs (`own_keys`, `closing`). If a full device is
 //!    lost or any device is stolen, the devices' topic is *closed*: steps 4 and 5 stop until the user pairs the devices
 //!    again.
@@ -24,6 +24,9 @@
 //! This file has the loop that runs the sync, and step 5. `requests` and `overview` answer the front ends, and `stored`
 //! works without a running node. Nothing here may ever share anything with another person's device. Some checks in
 //! these modules depend on a `Safeguard`. Those are always on, except in simulations.
+//!
+//! Three related modules lie here too. `known_devices` is what this device remembers about the others, `recovery` shuts
+//! out a lost one, and `browsers` has the browsers that operate this node.
 
 mod admission;
 mod bookmarks;

@@ -23,6 +23,8 @@
 //! event, so that they reach offline members through Nostr relays. `requests` and `views` answer the front ends. This
 //! file starts the tasks, reports the state of files to the front ends, and runs the *sweep*, which removes the files
 //! that no event refers to any more.
+//!
+//! `last_copies` works out which files would be lost with a device or a topic.
 
 mod attaching;
 mod authors;

@@ -5,7 +5,8 @@
 //! this file tells the subscribers, and `erase_ended` removes the post from the disk.
 //!
 //! This file also stores the state of the two *notices* that a topic shows to the user. One says that the timer has
-//! changed. The other counts the user's posts that expired before every member had confirmed them (`expired_unconfirmed`).
+//! changed. The other counts the user's posts that expired before every member had confirmed them
+//! (`expired_unconfirmed`).
 //!
 //! A stored post's expiry must never be derived from the topic's timer. Only the time that its author has signed
 //! counts.

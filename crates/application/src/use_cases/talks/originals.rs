@@ -2,7 +2,8 @@
 //!
 //! Two direct messages (*talks*) merge if both people have asked at once, and so do the notes to self of two devices.
 //! The user's posts are then copied, and the originals stay in the topic that was left. A user who deletes the copy
-//! wants the text gone, but cannot reach the original. So `erase_ended` passes the posts that it has erased to this file.
+//! wants the text gone, but cannot reach the original. So `erase_ended` passes the posts that it has erased to this
+//! file.
 //!
 //! Must never delete a post that differs from the copy in its author, millisecond, text or files.
 

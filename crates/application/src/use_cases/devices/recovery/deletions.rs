@@ -1,7 +1,7 @@
 //! Finds the people in whose name a thief may be deleting messages, so that those deletions erase nothing.
 //!
-//! A stolen device signs as its person, and could delete everything that they ever wrote. `erase_ended` therefore asks here
-//! before it erases deleted messages from the disk. A deletion by such a person then only hides its message.
+//! A stolen device signs as its person, and could delete everything that they ever wrote. `erase_ended` therefore
+//! asks here before it erases deleted messages from the disk. A deletion by such a person then only hides its message.
 
 use kukuri_domain::topic::Visibility;
 
