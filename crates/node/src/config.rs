@@ -6,12 +6,13 @@
 
 mod document;
 mod editing;
+mod forms;
 mod keys;
 mod settings;
 mod sources;
 mod values;
 
-use std::{collections::BTreeMap, path::Path};
+use std::path::Path;
 
 use ::config::Config;
 use kukuri_application::catalogue::Remedy;
@@ -20,9 +21,9 @@ use thiserror::Error;
 
 pub use document::{KeyView, default_document, shown, shown_key};
 pub use editing::{Edit, parse_item, plain_text};
-pub use keys::{KEYS, Key, Kind};
+pub use keys::{Key, Kind};
 pub use settings::{
-    ChosenStore, DhtSettings, DiscoverySettings, KeyringSettings, KeyringStore, LogFormat,
+    ChosenStore, DhtSettings, DiscoverySettings, KEYS, KeyringSettings, KeyringStore, LogFormat,
     LogSettings, MailboxSettings, NetworkMode, NetworkSettings, PublishAddresses, Settings,
     WebSettings,
 };
@@ -30,8 +31,7 @@ pub use sources::{ENV_PREFIX, RESERVED_VARIABLES};
 pub use toml_edit::Item;
 pub use values::parse_address;
 
-use settings::Reader;
-use sources::Entries;
+use sources::{Entries, Values};
 
 /// The origin of a key or value that the user has just typed, and that stands in no file.
 pub(crate) const TYPED: &str = "as typed";
@@ -118,20 +118,17 @@ impl ConfigSources {
 /// # Errors
 /// [`ConfigError`] for the first thing that is wrong; nothing is half applied.
 pub fn load(sources: &ConfigSources) -> Result<Settings, ConfigError> {
-    Settings::read(Reader::new(merged(sources)?))
+    Settings::of_values(&merged(sources)?)
 }
 
-/// The values of all keys that are set somewhere.
-fn merged(sources: &ConfigSources) -> Result<BTreeMap<String, ::config::Value>, ConfigError> {
+/// The values of all keys that are set somewhere. An unknown key is refused.
+fn merged(sources: &ConfigSources) -> Result<Values, ConfigError> {
     let file = sources.file.as_deref().map(Entries::of_file).transpose()?;
     merged_onto(file, sources)
 }
 
 /// The same with these entries in place of the file's.
-fn merged_onto(
-    file: Option<Entries>,
-    sources: &ConfigSources,
-) -> Result<BTreeMap<String, ::config::Value>, ConfigError> {
+fn merged_onto(file: Option<Entries>, sources: &ConfigSources) -> Result<Values, ConfigError> {
     let mut builder = Config::builder();
     if let Some(file) = file {
         builder = builder.add_source(file);
@@ -142,8 +139,11 @@ fn merged_onto(
         .add_source(Entries::of_flags(&sources.flags)?)
         .build()
         .map_err(|error| ConfigError::File(error.to_string()))?;
-    let mut flat = BTreeMap::new();
+    let mut flat = Values::new();
     sources::flatten("", merged.cache, &mut flat);
+    for (key, value) in &flat {
+        sources::known(key.clone(), &sources::origin_of(value))?;
+    }
     Ok(flat)
 }
 

@@ -65,7 +65,7 @@ impl Certificate {
 
     /// The one that the configuration names. Blocks.
     pub(crate) fn of_user(settings: &WebSettings) -> Result<Option<Self>, Failure> {
-        let files = settings.certificate.as_ref();
+        let files = settings.certificate.as_ref().zip(settings.key.as_ref());
         files
             .map(|(chain, key)| Self::open(chain, key, false))
             .transpose()

@@ -161,7 +161,7 @@ pub(crate) fn file_services(database: &Path, settings: &Settings) -> FileService
     FileServices {
         store: Arc::new(Folder::new(database.parent().unwrap_or(Path::new(".")))),
         pictures: Arc::new(Codec::new()),
-        settings: settings.files,
+        settings: settings.file_settings(),
         exports: Some(Arc::new(UserDisk)),
     }
 }
@@ -175,8 +175,8 @@ fn host_name() -> Option<String> {
 
 fn options(settings: &Settings) -> OpenOptions {
     OpenOptions {
-        topic_bytes_max: Some(settings.storage.topic_bytes_max.unwrap_or(u64::MAX)),
-        exempts_private: settings.storage.exempts_private,
+        topic_bytes_max: Some(settings.storage.topic_quota().unwrap_or(u64::MAX)),
+        exempts_private: settings.storage.exempts_private(),
         ..OpenOptions::default()
     }
 }

@@ -47,7 +47,7 @@ pub fn shown(sources: &ConfigSources) -> Result<Vec<KeyView>, ConfigError> {
             },
             None => KeyView {
                 key: key.name,
-                value: Some(key.default.to_owned()).filter(|default| !default.is_empty()),
+                value: Some(key.default.clone()).filter(|default| !default.is_empty()),
                 origin: None,
                 variable: None,
             },
@@ -69,15 +69,14 @@ pub fn shown_key(sources: &ConfigSources, key: &str) -> Result<KeyView, ConfigEr
 /// in comments, so that the file changes nothing.
 pub fn default_document() -> String {
     let mut tables: BTreeMap<&str, Vec<String>> = BTreeMap::new();
-    for key in KEYS {
+    for key in KEYS.iter() {
         let (table, name) = key.name.rsplit_once('.').unwrap_or(("", key.name));
-        let default = match key.default {
+        let default = match key.default.as_str() {
             "" => "\"\"",
             default => default,
         };
-        let meaning = capitalised(key.meaning);
         let lines = tables.entry(table).or_default();
-        lines.push(format!("# {meaning}.\n#{name} = {default}\n"));
+        lines.push(format!("# {}\n#{name} = {default}\n", key.meaning));
     }
     let mut document = String::from(
         "# The configuration of kukuri: every key with its default. To change a key, remove the #\n\
@@ -89,16 +88,8 @@ pub fn default_document() -> String {
     document
 }
 
-fn capitalised(text: &str) -> String {
-    let mut chars = text.chars();
-    match chars.next() {
-        Some(first) => first.to_uppercase().chain(chars).collect(),
-        None => String::new(),
-    }
-}
-
 /// A value as one would write it into the file.
-fn toml_of(value: &Value) -> String {
+pub(super) fn toml_of(value: &Value) -> String {
     match &value.kind {
         ValueKind::String(text) => quoted(text),
         ValueKind::Array(items) => {
@@ -144,7 +135,7 @@ mod tests {
             assert!(key.origin.is_some(), "{} is not in the document", key.key);
             let default = KEYS.iter().find(|known| known.name == key.key);
             // Without a default the document has an empty text, which sets nothing.
-            let default = match default.expect("a key of the table").default {
+            let default = match default.expect("a key of the table").default.as_str() {
                 "" => "\"\"",
                 default => default,
             };

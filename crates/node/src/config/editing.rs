@@ -16,7 +16,6 @@ use super::{
     ConfigError, ConfigSources, Settings, TYPED,
     keys::{self, Kind},
     merged_onto,
-    settings::Reader,
     sources::{self, Entries},
 };
 use crate::{Failure, replacement::Replacement};
@@ -124,7 +123,7 @@ fn wait_for_turn(path: &Path) -> Option<File> {
 
 fn load_text(name: &str, text: &str, sources: &ConfigSources) -> Result<Settings, ConfigError> {
     let values = merged_onto(Some(Entries::of_text(name, text)?), sources)?;
-    Settings::read(Reader::new(values))
+    Settings::of_values(&values)
 }
 
 /// Checks the new values without the rest, where a variable or another error could hide theirs.
@@ -228,8 +227,8 @@ fn without_key(document: Document<String>, key: &str) -> String {
     format!("{before}{rest}")
 }
 
-/// The text without its last line, if that opens the table of `key`. An older program refuses even an empty
-/// table that it does not know.
+/// The text without its last line, if that opens the table of `key`. A misspelt table is refused even when it
+/// is empty.
 fn without_header<'a>(text: &'a str, key: &str) -> &'a str {
     let (table, _) = key.rsplit_once('.').unwrap_or_default();
     let rest = text.strip_suffix(&format!("[{table}]\n"));
@@ -321,10 +320,13 @@ mod tests {
     fn every_default_is_taken_back_as_it_is_printed() {
         let document = default_document();
         for key in KEYS.iter().filter(|key| !key.default.is_empty()) {
-            for text in [plain_text(key.default), key.default.replace('"', "'")] {
+            for text in [plain_text(&key.default), key.default.replace('"', "'")] {
                 let text = text.trim_matches('\'');
                 let item = parse_item(key.name, text);
-                assert_eq!(plain_text(item.to_string().trim()), plain_text(key.default));
+                assert_eq!(
+                    plain_text(item.to_string().trim()),
+                    plain_text(&key.default)
+                );
                 check_values(&[(key.name, item)]).expect(key.name);
                 let set = edited(&document, &format!("{}={text}", key.name));
                 assert_eq!(edited(&set, key.name), document, "{}", key.name);

@@ -1,208 +1,38 @@
-//! The settings as types, and how each key is read into them.
+//! Every setting, written once: its meaning, its key, its default, the form of its value, and its field.
+//!
+//! `keys::settings!` makes the structs, their defaults, their readers and the list of all keys from these rows. The
+//! comment of a field is also what `kukuri config show --default` prints. A default of `""` means that nothing is set.
 
-use std::{collections::BTreeMap, fmt::Display, net::SocketAddr, path::PathBuf, str::FromStr};
+use std::{net::SocketAddr, path::PathBuf};
 
-use ::config::{Value, ValueKind};
 use kukuri_application::{
     catalogue::problems::FileRemedy,
     files::{Fetch, FileSettings},
     ports::KeyStore,
     protocol::membership::ROTATE_DAYS,
 };
-use kukuri_domain::{TopicName, encoding::is_word, mailbox::RelayUrl, peer::PeerSpec};
+use kukuri_domain::{TopicName, mailbox::RelayUrl, peer::PeerSpec};
 use serde::{Deserialize, Serialize};
 use url::Url;
 
 use super::{
-    ConfigError, keys,
-    sources::origin_of,
-    values::{parse_address, parse_size, with_loopback},
+    ConfigError,
+    forms::{self, Form, address, ceiling, list, number, path, size, switch, word},
+    keys::{Key, Kind, settings},
+    sources::{Values, origin_of},
+    values,
 };
-use crate::home::in_home_folder;
 
-/// Everything that a user can configure.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Settings {
-    /// `network.*`
-    pub network: NetworkSettings,
-    /// `discovery.*`
-    pub discovery: DiscoverySettings,
-    /// `topics.*`
-    pub topics: TopicSettings,
-    /// `mailbox.*`
-    pub mailbox: MailboxSettings,
-    /// `storage.*`
-    pub storage: StorageSettings,
-    /// `files.*`, `storage.files_bytes_max` and `storage.disk_free_min`
-    pub files: FileSettings,
-    /// `keyring.*`
-    pub keyring: KeyringSettings,
-    /// `metrics.*`
-    pub metrics: MetricsSettings,
-    /// `web.*`
-    pub web: WebSettings,
-    /// `log.*`
-    pub log: LogSettings,
-}
+/// The default quota of a public topic: a million posts of ordinary length. A flood ends there.
+const TOPIC_BYTES_DEFAULT: u64 = 1 << 30;
 
-/// Which help from strangers a node uses.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
-pub enum NetworkMode {
-    /// DHT, and relays for hole punching.
-    #[default]
-    Internet,
-    /// DHT, no relay.
-    Serverless,
-    /// The local network only.
-    Lan,
-}
+/// The least quota or file limit: some thousand posts, or a few pictures.
+const BYTES_LEAST: u64 = 1 << 20;
 
-impl NetworkMode {
-    /// The name that configuration and JSON use.
-    pub fn code(self) -> &'static str {
-        match self {
-            NetworkMode::Internet => "internet",
-            NetworkMode::Serverless => "serverless",
-            NetworkMode::Lan => "lan",
-        }
-    }
-}
+/// The least upload rate. A peer gives up on a piece that takes more than 8 s.
+const UPLOAD_LEAST: u64 = 64 << 10;
 
-/// Which addresses of this node others can read on the DHT.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum PublishAddresses {
-    /// The relay's and public ones in mode `internet`, direct ones in mode `serverless`.
-    #[default]
-    Auto,
-    /// The relay's.
-    Relay,
-    /// Direct ones.
-    Direct,
-    /// None.
-    None,
-}
-
-/// `network.*`
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct NetworkSettings {
-    /// `network.mode`
-    pub mode: NetworkMode,
-    /// `network.bind`; empty: all interfaces, on the port that the profile keeps.
-    pub bind: Vec<SocketAddr>,
-    /// `network.peers`
-    pub peers: Vec<PeerSpec>,
-    /// `network.bootstrap`
-    pub bootstrap: Vec<PeerSpec>,
-    /// `network.relays`; empty: the public ones where the mode uses relays.
-    pub relays: Vec<String>,
-    /// `network.pkarr_relays`
-    pub pkarr_relays: Vec<String>,
-    /// `network.ca_file`
-    pub ca_file: Option<PathBuf>,
-    /// `network.external_addrs`
-    pub external_addrs: Vec<SocketAddr>,
-    /// `network.publish_addresses`
-    pub publish_addresses: PublishAddresses,
-    /// `network.port_mapping`
-    pub port_mapping: bool,
-}
-
-impl Default for NetworkSettings {
-    fn default() -> Self {
-        Self {
-            mode: NetworkMode::default(),
-            bind: Vec::new(),
-            peers: Vec::new(),
-            bootstrap: Vec::new(),
-            relays: Vec::new(),
-            pkarr_relays: Vec::new(),
-            ca_file: None,
-            external_addrs: Vec::new(),
-            publish_addresses: PublishAddresses::default(),
-            port_mapping: true,
-        }
-    }
-}
-
-/// `discovery.*`
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct DiscoverySettings {
-    /// `discovery.mdns.enabled`
-    pub mdns_enabled: bool,
-    /// `discovery.known_peers.enabled`
-    pub known_peers_enabled: bool,
-    /// `discovery.dht.*`
-    pub dht: DhtSettings,
-}
-
-impl Default for DiscoverySettings {
-    fn default() -> Self {
-        Self {
-            mdns_enabled: true,
-            known_peers_enabled: true,
-            dht: DhtSettings::default(),
-        }
-    }
-}
-
-/// `discovery.dht.*`
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct DhtSettings {
-    /// `discovery.dht.enabled`; the mode `lan` switches it off as well.
-    pub enabled: bool,
-    /// `discovery.dht.bootstrap`, `host:port`; empty: the public nodes.
-    pub bootstrap: Vec<String>,
-    /// `discovery.dht.retries`
-    pub retries: u32,
-    /// `discovery.dht.jitter_ms`
-    pub jitter_ms: u64,
-    /// `discovery.dht.timeout_ms`
-    pub timeout_ms: u64,
-    /// `discovery.dht.rate_limit_per_min`
-    pub rate_limit_per_min: u32,
-    /// `discovery.dht.republish_secs`
-    pub republish_secs: u64,
-}
-
-impl Default for DhtSettings {
-    fn default() -> Self {
-        Self {
-            enabled: true,
-            bootstrap: Vec::new(),
-            retries: 3,
-            jitter_ms: 500,
-            timeout_ms: 5_000,
-            rate_limit_per_min: 10,
-            republish_secs: 300,
-        }
-    }
-}
-
-/// Ten years: what is meant beyond it is never.
-const ROTATE_DAYS_MAX: u64 = 3_650;
-
-/// `topics.*`
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct TopicSettings {
-    /// `topics.default`: what the first start of the desktop app offers, each once.
-    pub default: Vec<TopicName>,
-    /// `topics.rotate_days`: after how many days a private topic gets a new secret; 0 for never.
-    pub rotate_days: u64,
-}
-
-impl Default for TopicSettings {
-    fn default() -> Self {
-        let name = |name: &str| name.parse().expect("a name without a mistake");
-        Self {
-            default: ["global", "announcements"].map(name).into(),
-            rotate_days: ROTATE_DAYS,
-        }
-    }
-}
-
-/// Public relays of different owners. 0.3.0 picks the first two as well.
+/// Public relays of different owners.
 const SUGGESTED_RELAYS: [&str; 6] = [
     "wss://nos.lol",
     "wss://relay.primal.net",
@@ -212,155 +42,210 @@ const SUGGESTED_RELAYS: [&str; 6] = [
     "wss://yabu.me",
 ];
 
-/// `mailbox.*`
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct MailboxSettings {
-    /// `mailbox.suggested`: the relays that are tried, in order, when the user names none. Each stands once.
-    pub suggested: Vec<RelayUrl>,
-    /// `mailbox.allow`: the relays that may have a private address, or lack TLS.
-    pub allow: Vec<RelayUrl>,
-}
-
-impl Default for MailboxSettings {
-    fn default() -> Self {
-        let parse = |url: &str| url.parse().expect("a URL without a mistake");
-        Self {
-            suggested: SUGGESTED_RELAYS.map(parse).into(),
-            allow: Vec::new(),
-        }
-    }
-}
-
-/// `storage.*`
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct StorageSettings {
-    /// `storage.topic_bytes_max`: about how many bytes a topic may take; `None`: no ceiling.
-    pub topic_bytes_max: Option<u64>,
-    /// Whether that ceiling is the default, which holds only for public topics.
-    pub exempts_private: bool,
-}
-
-/// A million posts of ordinary length: more than most topics will ever hold, and a flood ends there.
-const TOPIC_BYTES_DEFAULT: u64 = 1 << 30;
-
-impl Default for StorageSettings {
-    fn default() -> Self {
-        Self {
-            topic_bytes_max: Some(TOPIC_BYTES_DEFAULT),
-            exempts_private: true,
-        }
-    }
-}
-
-/// The one size that is a rate, and may end in `/s`.
-const UPLOAD_MAX: &str = "files.upload_max";
-
-/// The greatest number of bytes in any key, a pebibyte: what is meant beyond it is no limit.
-const BYTES_MOST: u64 = 1 << 50;
-
-/// The least ceiling: some thousand posts, which is what a screen and its first pages need.
-const TOPIC_BYTES_LEAST: u64 = 1 << 20;
-
-/// The least ceiling of files: a few pictures.
-const FILES_BYTES_LEAST: u64 = 1 << 20;
-
-/// The least upload rate. A peer gives up on a piece that takes more than 8 s.
-const UPLOAD_LEAST: u64 = 64 << 10;
-
-/// Where the keys are kept.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum KeyringStore {
-    /// The operating system's keyring.
-    #[default]
-    Os,
-    /// A file sealed with a passphrase.
-    File,
-}
-
-impl KeyringStore {
-    /// As in the configuration.
-    pub fn word(self) -> &'static str {
-        self.kind().code()
+settings! {
+    /// Everything that a user can configure.
+    pub struct Settings {
+        #[table] pub network: NetworkSettings,
+        #[table] pub discovery: DiscoverySettings,
+        #[table] pub topics: TopicSettings,
+        #[table] pub mailbox: MailboxSettings,
+        #[table] pub storage: StorageSettings,
+        #[table] pub files: TransferSettings,
+        #[table] pub keyring: KeyringSettings,
+        #[table] pub metrics: MetricsSettings,
+        #[table] pub web: WebSettings,
+        #[table] pub log: LogSettings,
     }
 
-    /// The kind of vault.
-    pub fn kind(self) -> KeyStore {
-        match self {
-            KeyringStore::Os => KeyStore::Os,
-            KeyringStore::File => KeyStore::File,
-        }
+    /// The table `network`.
+    pub struct NetworkSettings {
+        /// `internet`, `serverless` (no relay) or `lan` (no DHT).
+        #[key("network.mode", default = "internet", form = word(NetworkMode::WORDS))]
+        pub mode: NetworkMode,
+        /// `ip:port` to listen on; by default all interfaces on a port that the profile keeps.
+        #[key("network.bind", default = [], form = list(values::parse_socket))]
+        pub bind: Vec<SocketAddr>,
+        /// Peers to dial at once, `<endpoint id>@ip:port`.
+        #[key("network.peers", default = [], form = list(values::parse_peer))]
+        pub peers: Vec<PeerSpec>,
+        /// Peers to dial when everything else has failed, `<endpoint id>@ip:port`.
+        #[key("network.bootstrap", default = [], form = list(values::parse_peer))]
+        pub bootstrap: Vec<PeerSpec>,
+        /// Relay URLs; by default the public ones in mode `internet`.
+        #[key("network.relays", default = [], form = list(values::parse_url_without_folder))]
+        pub relays: Vec<String>,
+        /// URLs of pkarr relays, which keep the addresses of nodes as the DHT does.
+        #[key("network.pkarr_relays", default = [], form = list(values::parse_url))]
+        pub pkarr_relays: Vec<String>,
+        /// A PEM file with private certificate authorities to trust for relays.
+        #[key("network.ca_file", default = "", form = path(Kind::Path))]
+        pub ca_file: Option<PathBuf>,
+        /// `ip:port` at which others reach this node, but which it cannot see itself.
+        #[key("network.external_addrs", default = [], form = forms::list_of("ip:port"))]
+        pub external_addrs: Vec<SocketAddr>,
+        /// The addresses that this node publishes in the DHT and at pkarr relays: `auto`, `relay`, `direct` or `none`.
+        #[key("network.publish_addresses", default = "auto", form = word(PublishAddresses::WORDS))]
+        pub publish_addresses: PublishAddresses,
+        /// Ask the router for an open port.
+        #[key("network.port_mapping", default = true, form = switch())]
+        pub port_mapping: bool,
     }
-}
 
-/// A store that was chosen, and where: a profile may have its keys elsewhere already.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ChosenStore {
-    /// Which.
-    pub store: KeyringStore,
-    /// The file, variable or flag.
-    pub origin: String,
-}
-
-/// `keyring.*`
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct KeyringSettings {
-    /// `keyring.store`; `None`: what the profile records, for a new one the default.
-    pub store: Option<ChosenStore>,
-    /// `keyring.passphrase_file`
-    pub passphrase_file: Option<PathBuf>,
-}
-
-/// `metrics.*`
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct MetricsSettings {
-    /// `metrics.addr`; `None`: nothing is served.
-    pub addr: Option<SocketAddr>,
-}
-
-/// `web.*`
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct WebSettings {
-    /// `web.listen`; `None`: the port is open only while a browser needs it.
-    pub listen: Option<SocketAddr>,
-    /// `web.public_url`: an `https:` origin.
-    pub public_url: Option<Url>,
-    /// `web.app_url`: an `https:` origin, or one of `http:` on this machine.
-    pub app_url: Option<Url>,
-    /// `web.certificate` and `web.key`; `None`: a self-signed certificate.
-    pub certificate: Option<(PathBuf, PathBuf)>,
-    /// `web.page`; `None`: the page in the program.
-    pub page: Option<PathBuf>,
-    /// `web.push_contact`: a `mailto:` or `https:` address.
-    pub push_contact: Option<Url>,
-    /// `web.push_to_loopback`
-    pub push_to_loopback: bool,
-}
-
-impl WebSettings {
-    /// The address by which push services know who runs the node (RFC 8292).
-    pub fn contact(&self) -> Option<&Url> {
-        let all = [&self.public_url, &self.app_url, &self.push_contact];
-        all.into_iter().flatten().find(|url| url.scheme() != "http")
+    /// The table `discovery`.
+    pub struct DiscoverySettings {
+        /// Look for members on the local network.
+        #[key("discovery.mdns.enabled", default = true, form = switch())]
+        pub mdns_enabled: bool,
+        /// Dial members that this profile has met before.
+        #[key("discovery.known_peers.enabled", default = true, form = switch())]
+        pub known_peers_enabled: bool,
+        #[table] pub dht: DhtSettings,
     }
-}
 
-/// The form of log lines.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum LogFormat {
-    /// For people.
-    #[default]
-    Text,
-    /// One JSON object per line.
-    Json,
-}
+    /// The table `discovery.dht`.
+    pub struct DhtSettings {
+        /// Look for members on the Mainline DHT, except in mode `lan`.
+        #[key("discovery.dht.enabled", default = true, form = switch())]
+        pub enabled: bool,
+        /// `host:port` of DHT nodes to start from; by default the public ones.
+        #[key("discovery.dht.bootstrap", default = [], form = list(values::parse_host_port))]
+        pub bootstrap: Vec<String>,
+        /// Further attempts to publish a record.
+        #[key("discovery.dht.retries", default = 3, form = number(0..=20))]
+        pub retries: u32,
+        /// Random wait before a further attempt, at most.
+        #[key("discovery.dht.jitter_ms", default = 500, form = number(0..=60_000))]
+        pub jitter_ms: u64,
+        /// How long one attempt may take.
+        #[key("discovery.dht.timeout_ms", default = 5_000, form = number(100..=60_000))]
+        pub timeout_ms: u64,
+        /// Records published per minute and topic, at most.
+        #[key("discovery.dht.rate_limit_per_min", default = 10, form = number(1..=1_000))]
+        pub rate_limit_per_min: u32,
+        /// Longest time between two looks at the DHT while connected.
+        #[key("discovery.dht.republish_secs", default = 300, form = number(60..=3_600))]
+        pub republish_secs: u64,
+    }
 
-/// `log.*`
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct LogSettings {
-    /// `log.file`, relative to the profile's folder; `None`: `logs/kukuri.log`.
-    pub file: Option<PathBuf>,
-    /// `log.format`
-    pub format: LogFormat,
+    /// The table `topics`.
+    pub struct TopicSettings {
+        /// Public topics that kukuri suggests at its first start.
+        #[key(
+            "topics.default",
+            default = ["global", "announcements"],
+            form = forms::list_of("the name of a topic").without_repeats()
+        )]
+        pub default: Vec<TopicName>,
+        /// Days after which a private topic gets a new secret; 0 for never.
+        #[key("topics.rotate_days", default = ROTATE_DAYS, form = number(0..=3_650))]
+        pub rotate_days: u64,
+    }
+
+    /// The table `mailbox`.
+    pub struct MailboxSettings {
+        /// Nostr relays that kukuri tries, in this order, when you switch on a mailbox without naming any.
+        #[key("mailbox.suggested", default = SUGGESTED_RELAYS, form = list(values::parse_relay).without_repeats())]
+        pub suggested: Vec<RelayUrl>,
+        /// URLs of Nostr relays that a mailbox may use although they have a private address or lack TLS.
+        #[key("mailbox.allow", default = [], form = list(values::parse_relay))]
+        pub allow: Vec<RelayUrl>,
+    }
+
+    /// The table `storage`.
+    pub struct StorageSettings {
+        /// About how many bytes each topic may take; beyond it kukuri removes the oldest events, also in private
+        /// topics; 0 for no ceiling; by default 1 GiB, for public topics only.
+        #[key("storage.topic_bytes_max", default = "", form = size(BYTES_LEAST).optional())]
+        pub topic_bytes_max: Option<u64>,
+        /// How many bytes files and previews may take in all topics together; beyond it kukuri removes those of others,
+        /// also in private topics; 0 for no ceiling; by default private files stay, and automatic downloads leave as
+        /// much room free as files take.
+        #[key("storage.files_bytes_max", default = "", form = size(BYTES_LEAST).optional())]
+        pub files_bytes_max: Option<u64>,
+        /// Free bytes on the disk below which kukuri fetches no files.
+        #[key("storage.disk_free_min", default = 1_073_741_824, form = size(0))]
+        pub disk_free_min: u64,
+    }
+
+    /// The table `files`. [`Settings::file_settings`] adds the quotas to it.
+    pub struct TransferSettings {
+        /// Which files kukuri fetches without being asked: `auto`, `private` (also all of private topics), `all` or
+        /// `asked` (none).
+        #[key("files.fetch", default = "auto", form = word(FETCH_WORDS))]
+        pub fetch: Fetch,
+        /// Whether traffic costs money: `auto` (as the system says), `yes` or `no`.
+        #[key("files.metered", default = "auto", form = word(METERED_WORDS))]
+        pub is_metered: Option<bool>,
+        /// Keep small files for their authors, so that they stay available while the author is offline.
+        #[key("files.carry", default = true, form = switch())]
+        pub carry: bool,
+        /// Bytes of files sent per second, at most; 0 for no limit.
+        #[key("files.upload_max", default = 0, form = forms::rate(UPLOAD_LEAST).map(ceiling))]
+        pub upload_max: Option<u64>,
+        /// The largest file that goes over a configured relay, in bytes; 0 for no limit.
+        #[key("files.relay_bytes_max", default = 0, form = size(BYTES_LEAST).map(ceiling))]
+        pub relay_bytes_max: Option<u64>,
+        /// The largest file that goes over a public relay, in bytes; 0 for no limit.
+        #[key("files.public_relay_bytes_max", default = 8_388_608, form = size(BYTES_LEAST).map(ceiling))]
+        pub public_relay_bytes_max: Option<u64>,
+    }
+
+    /// The table `keyring`.
+    pub struct KeyringSettings {
+        /// Where a new profile keeps its keys: `os` (the system's keyring) or `file` (encrypted with a passphrase).
+        #[key("keyring.store", default = "os", form = chosen_store())]
+        pub store: Option<ChosenStore>,
+        /// For the store `file`: file whose first line is the passphrase; without it kukuri asks on the terminal.
+        #[key("keyring.passphrase_file", default = "", form = path(Kind::Path))]
+        pub passphrase_file: Option<PathBuf>,
+    }
+
+    /// The table `metrics`.
+    pub struct MetricsSettings {
+        /// `ip:port` where a node that lasts tells a monitoring system what it does.
+        #[key("metrics.addr", default = "", form = address().optional())]
+        pub addr: Option<SocketAddr>,
+    }
+
+    /// The table `web`.
+    pub struct WebSettings {
+        /// `ip:port` where a node that lasts serves browsers; by default the port is open only while a browser is
+        /// signed in.
+        #[key("web.listen", default = "", form = address().optional())]
+        pub listen: Option<SocketAddr>,
+        /// The `https://` address at which browsers reach this node, such as that of a proxy.
+        #[key("web.public_url", default = "", form = forms::origin(values::is_https).optional())]
+        pub public_url: Option<Url>,
+        /// The `https://` address, without a path, of a static host with the files of `kukuri web site`; phones then
+        /// work from anywhere.
+        #[key("web.app_url", default = "", form = forms::origin(values::allows_service_worker).optional())]
+        pub app_url: Option<Url>,
+        /// A PEM file with the certificate for browsers; by default a self-signed one.
+        #[key("web.certificate", default = "", form = path(Kind::Path))]
+        pub certificate: Option<PathBuf>,
+        /// A PEM file with the key of that certificate.
+        #[key("web.key", default = "", form = path(Kind::Path))]
+        pub key: Option<PathBuf>,
+        /// A folder with a built front end to serve in place of the one in the program.
+        #[key("web.page", default = "", form = path(Kind::Path))]
+        pub page: Option<PathBuf>,
+        /// A `mailto:` or `https://` address at which push services can reach you, if the node has no other.
+        #[key("web.push_contact", default = "", form = forms::contact().optional())]
+        pub push_contact: Option<Url>,
+        /// For tests: allow a push service on this machine.
+        #[key("web.push_to_loopback", default = false, form = switch())]
+        pub push_to_loopback: bool,
+    }
+
+    /// The table `log`.
+    pub struct LogSettings {
+        /// File of the log, relative to the profile's folder; by default logs/kukuri.log.
+        #[key("log.file", default = "", form = path(Kind::Text))]
+        pub file: Option<PathBuf>,
+        /// Form of log lines: `text` or `json`.
+        #[key("log.format", default = "text", form = word(LogFormat::WORDS))]
+        pub format: LogFormat,
+    }
 }
 
 impl Settings {
@@ -369,43 +254,35 @@ impl Settings {
         self.discovery.dht.enabled && self.network.mode != NetworkMode::Lan
     }
 
-    pub(super) fn read(mut r: Reader) -> Result<Self, ConfigError> {
-        let origins = r.origins();
-        let settings = Self {
-            network: read_network(&mut r)?,
-            discovery: DiscoverySettings {
-                mdns_enabled: r.switch("discovery.mdns.enabled", true)?,
-                known_peers_enabled: r.switch("discovery.known_peers.enabled", true)?,
-                dht: read_dht(&mut r)?,
-            },
-            topics: read_topics(&mut r)?,
-            mailbox: read_mailbox(&mut r)?,
-            storage: read_storage(&mut r)?,
-            files: read_files(&mut r)?,
-            keyring: KeyringSettings {
-                store: r.chosen_store()?,
-                passphrase_file: r.path("keyring.passphrase_file")?,
-            },
-            metrics: MetricsSettings {
-                addr: r.address("metrics.addr")?,
-            },
-            web: read_web(&mut r)?,
-            log: LogSettings {
-                file: r.path("log.file")?,
-                format: r.word(
-                    "log.format",
-                    &[("text", LogFormat::Text), ("json", LogFormat::Json)],
-                )?,
-            },
-        };
-        r.finish()?;
-        settings.check_mode(&origins)?;
+    /// The keys of `files`, together with those of `storage` that concern files.
+    pub fn file_settings(&self) -> FileSettings {
+        let default = FileSettings::default();
+        let quota = self.storage.files_bytes_max;
+        FileSettings {
+            fetch: self.files.fetch,
+            is_metered: self.files.is_metered,
+            carry: self.files.carry,
+            upload_max: self.files.upload_max,
+            relay_bytes_max: self.files.relay_bytes_max,
+            public_relay_bytes_max: self.files.public_relay_bytes_max,
+            bytes_max: quota.and_then(ceiling),
+            cache_bytes_max: default.cache_bytes_max.filter(|_| quota.is_none()),
+            disk_free_min: self.storage.disk_free_min,
+            ..default
+        }
+    }
+
+    /// Reads every key, and checks the keys that depend on each other.
+    pub(super) fn of_values(values: &Values) -> Result<Self, ConfigError> {
+        let settings = Self::read(values)?;
+        settings.web.check_certificate(values)?;
+        settings.check_mode(values)?;
         Ok(settings)
     }
 
     /// What the mode excludes must not be asked for: it would silently do nothing. Defaults ask
     /// for nothing, so only what was set somewhere counts.
-    fn check_mode(&self, origins: &BTreeMap<String, String>) -> Result<(), ConfigError> {
+    fn check_mode(&self, values: &Values) -> Result<(), ConfigError> {
         let network = &self.network;
         if network.mode == NetworkMode::Internet {
             return Ok(());
@@ -441,12 +318,12 @@ impl Settings {
             ),
         ];
         for (key, is_asked, problem) in asked {
-            let Some(origin) = origins.get(key).filter(|_| is_asked) else {
+            let Some(value) = values.get(key).filter(|_| is_asked) else {
                 continue;
             };
             return Err(ConfigError::Contradiction {
                 key: key.to_owned(),
-                origin: origin.clone(),
+                origin: origin_of(value),
                 problem: format!("with network.mode '{mode}' {problem}"),
                 remedy: Box::new(FileRemedy::ChangeNetworkMode.into()),
             });
@@ -455,537 +332,160 @@ impl Settings {
     }
 }
 
-fn read_network(r: &mut Reader) -> Result<NetworkSettings, ConfigError> {
-    Ok(NetworkSettings {
-        mode: r.word(
-            "network.mode",
-            &[
-                ("internet", NetworkMode::Internet),
-                ("serverless", NetworkMode::Serverless),
-                ("lan", NetworkMode::Lan),
-            ],
-        )?,
-        bind: r.list_of("network.bind", |text| {
-            parse_address(text).map_err(|error| {
-                format!("'{text}': {error} (expected ip:port, for example 0.0.0.0:4433)")
-            })
-        })?,
-        peers: r.list_of("network.peers", parse_peer)?,
-        bootstrap: r.list_of("network.bootstrap", parse_peer)?,
-        relays: r.list_of("network.relays", parse_url_without_folder)?,
-        pkarr_relays: r.list_of("network.pkarr_relays", parse_url)?,
-        ca_file: r.path("network.ca_file")?,
-        // Others cannot reach the loopback, so its short forms are refused.
-        external_addrs: r.list("network.external_addrs", "ip:port")?,
-        publish_addresses: r.word(
-            "network.publish_addresses",
-            &[
-                ("auto", PublishAddresses::Auto),
-                ("relay", PublishAddresses::Relay),
-                ("direct", PublishAddresses::Direct),
-                ("none", PublishAddresses::None),
-            ],
-        )?,
-        port_mapping: r.switch("network.port_mapping", true)?,
-    })
-}
-
-fn read_dht(r: &mut Reader) -> Result<DhtSettings, ConfigError> {
-    let default = DhtSettings::default();
-    Ok(DhtSettings {
-        enabled: r.switch("discovery.dht.enabled", default.enabled)?,
-        bootstrap: r.list_of("discovery.dht.bootstrap", parse_host_port)?,
-        retries: r.number("discovery.dht.retries", default.retries, 0..=20)?,
-        jitter_ms: r.number("discovery.dht.jitter_ms", default.jitter_ms, 0..=60_000)?,
-        timeout_ms: r.number("discovery.dht.timeout_ms", default.timeout_ms, 100..=60_000)?,
-        rate_limit_per_min: r.number(
-            "discovery.dht.rate_limit_per_min",
-            default.rate_limit_per_min,
-            1..=1_000,
-        )?,
-        republish_secs: r.number(
-            "discovery.dht.republish_secs",
-            default.republish_secs,
-            60..=3_600,
-        )?,
-    })
-}
-
-fn read_topics(r: &mut Reader) -> Result<TopicSettings, ConfigError> {
-    const DEFAULT: &str = "topics.default";
-    let mut settings = TopicSettings::default();
-    let days = settings.rotate_days;
-    settings.rotate_days = r.number("topics.rotate_days", days, 0..=ROTATE_DAYS_MAX)?;
-    // An empty list is a wish, too: no topic is offered.
-    if r.is_set(DEFAULT) {
-        settings.default.clear();
-        for name in r.list(DEFAULT, "the name of a topic")? {
-            if !settings.default.contains(&name) {
-                settings.default.push(name);
-            }
-        }
+impl StorageSettings {
+    /// About how many bytes a topic may take, or `None` for no ceiling.
+    pub fn topic_quota(&self) -> Option<u64> {
+        ceiling(self.topic_bytes_max.unwrap_or(TOPIC_BYTES_DEFAULT))
     }
-    Ok(settings)
-}
 
-fn read_mailbox(r: &mut Reader) -> Result<MailboxSettings, ConfigError> {
-    const SUGGESTED: &str = "mailbox.suggested";
-    let mut settings = MailboxSettings {
-        allow: r.list_of("mailbox.allow", parse_relay)?,
-        ..MailboxSettings::default()
-    };
-    // An empty list suggests none.
-    if r.is_set(SUGGESTED) {
-        settings.suggested.clear();
-        for relay in r.list_of(SUGGESTED, parse_relay)? {
-            if !settings.suggested.contains(&relay) {
-                settings.suggested.push(relay);
-            }
-        }
+    /// Whether that quota is the default, which holds only for public topics.
+    pub fn exempts_private(&self) -> bool {
+        self.topic_bytes_max.is_none()
     }
-    Ok(settings)
 }
 
-fn read_storage(r: &mut Reader) -> Result<StorageSettings, ConfigError> {
-    let Some(bytes) = r.quota("storage.topic_bytes_max", TOPIC_BYTES_LEAST)? else {
-        return Ok(StorageSettings::default());
-    };
-    Ok(StorageSettings {
-        topic_bytes_max: (bytes > 0).then_some(bytes),
-        exempts_private: false,
+impl WebSettings {
+    /// The address by which push services know who runs the node (RFC 8292).
+    pub fn contact(&self) -> Option<&Url> {
+        let all = [&self.public_url, &self.app_url, &self.push_contact];
+        all.into_iter().flatten().find(|url| url.scheme() != "http")
+    }
+
+    /// Refuses a certificate without its key, and a key without its certificate.
+    fn check_certificate(&self, values: &Values) -> Result<(), ConfigError> {
+        let (key, missing) = match (&self.certificate, &self.key) {
+            (Some(_), None) => ("web.certificate", "web.key"),
+            (None, Some(_)) => ("web.key", "web.certificate"),
+            _ => return Ok(()),
+        };
+        Err(ConfigError::Value {
+            key: key.to_owned(),
+            origin: origin_of(&values[key]),
+            problem: format!("{missing} is missing"),
+        })
+    }
+}
+
+const FETCH_WORDS: &[(&str, Fetch)] = &[
+    ("auto", Fetch::Auto),
+    ("private", Fetch::Private),
+    ("all", Fetch::All),
+    ("asked", Fetch::Asked),
+];
+
+const METERED_WORDS: &[(&str, Option<bool>)] =
+    &[("auto", None), ("yes", Some(true)), ("no", Some(false))];
+
+/// Gives `None` unless the user has chosen a store. A profile then keeps the one that it has.
+fn chosen_store() -> Form<Option<ChosenStore>> {
+    let store = word(KeyringStore::WORDS);
+    Form::new(store.kind, move |value| {
+        let store = store.read(value)?;
+        let origin = value.origin().map(str::to_owned);
+        Ok(origin.map(|origin| ChosenStore { store, origin }))
     })
 }
 
-fn read_files(r: &mut Reader) -> Result<FileSettings, ConfigError> {
-    let default = FileSettings::default();
-    let quota = r.quota("storage.files_bytes_max", FILES_BYTES_LEAST)?;
-    let fetch = [
-        ("auto", Fetch::Auto),
-        ("private", Fetch::Private),
-        ("all", Fetch::All),
-        ("asked", Fetch::Asked),
+/// Which help from strangers a node uses.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub enum NetworkMode {
+    /// DHT, and relays for hole punching.
+    #[default]
+    Internet,
+    /// DHT, no relay.
+    Serverless,
+    /// The local network only.
+    Lan,
+}
+
+impl NetworkMode {
+    const WORDS: &[(&str, Self)] = &[
+        ("internet", Self::Internet),
+        ("serverless", Self::Serverless),
+        ("lan", Self::Lan),
     ];
-    let metered = [("auto", None), ("yes", Some(true)), ("no", Some(false))];
-    Ok(FileSettings {
-        fetch: r.word_or("files.fetch", default.fetch, &fetch)?,
-        is_metered: r.word_or("files.metered", default.is_metered, &metered)?,
-        carry: r.switch("files.carry", default.carry)?,
-        upload_max: r.ceiling(UPLOAD_MAX, default.upload_max, UPLOAD_LEAST)?,
-        relay_bytes_max: r.ceiling(
-            "files.relay_bytes_max",
-            default.relay_bytes_max,
-            FILES_BYTES_LEAST,
-        )?,
-        public_relay_bytes_max: r.ceiling(
-            "files.public_relay_bytes_max",
-            default.public_relay_bytes_max,
-            FILES_BYTES_LEAST,
-        )?,
-        bytes_max: quota.filter(|bytes| *bytes > 0),
-        cache_bytes_max: default.cache_bytes_max.filter(|_| quota.is_none()),
-        disk_free_min: r
-            .size("storage.disk_free_min", 0)?
-            .unwrap_or(default.disk_free_min),
-        ..default
-    })
-}
 
-fn read_web(r: &mut Reader) -> Result<WebSettings, ConfigError> {
-    let origins = r.origins();
-    let wrong = |key: &str, problem: String| ConfigError::Value {
-        key: key.to_owned(),
-        origin: origins.get(key).cloned().unwrap_or_default(),
-        problem,
-    };
-    let public_url = r.text("web.public_url")?.map(|text| parse_origin(&text));
-    let public_url = public_url.transpose();
-    let app_url = r.text("web.app_url")?.map(|text| parse_app_origin(&text));
-    let app_url = app_url.transpose();
-    let contact = r.text("web.push_contact")?;
-    let contact = contact.map(|text| parse_contact(&text)).transpose();
-    let certificate = match (r.path("web.certificate")?, r.path("web.key")?) {
-        (Some(_), None) => return Err(wrong("web.certificate", "web.key is missing".to_owned())),
-        (None, Some(_)) => return Err(wrong("web.key", "web.certificate is missing".to_owned())),
-        (certificate, key) => certificate.zip(key),
-    };
-    Ok(WebSettings {
-        listen: r.address("web.listen")?,
-        public_url: public_url.map_err(|problem| wrong("web.public_url", problem))?,
-        app_url: app_url.map_err(|problem| wrong("web.app_url", problem))?,
-        certificate,
-        page: r.path("web.page")?,
-        push_contact: contact.map_err(|problem| wrong("web.push_contact", problem))?,
-        push_to_loopback: r.switch("web.push_to_loopback", false)?,
-    })
-}
-
-fn parse_contact(text: &str) -> Result<Url, String> {
-    let is_contact = |url: &Url| {
-        url.scheme() == "https" || (url.scheme() == "mailto" && url.path().contains('@'))
-    };
-    // What else is wrong with it does not matter: it is shown whole.
-    let url = Url::parse(text).ok().filter(is_contact);
-    url.ok_or_else(|| {
-        format!("expected mailto:you@example.org or an https:// address, found '{text}'")
-    })
-}
-
-/// Pages below one origin share their storage, so each profile needs an origin of its own.
-fn parse_origin(text: &str) -> Result<Url, String> {
-    let is_origin = |url: &Url| {
-        url.scheme() == "https"
-            && url.as_str() == format!("{}/", url.origin().ascii_serialization())
-    };
-    // What else is wrong with it does not matter: it is shown whole.
-    let url = Url::parse(text).ok().filter(is_origin);
-    url.ok_or_else(|| {
-        format!("expected https://host or https://host:port without a path, found '{text}'")
-    })
-}
-
-/// Browsers run a service worker without TLS only from their own machine.
-fn parse_app_origin(text: &str) -> Result<Url, String> {
-    let is_local = |url: &Url| {
-        url.scheme() == "http"
-            && matches!(url.host_str(), Some("localhost" | "127.0.0.1"))
-            && url.as_str() == format!("{}/", url.origin().ascii_serialization())
-    };
-    let local = Url::parse(text).ok().filter(is_local);
-    local.map_or_else(|| parse_origin(text), Ok)
-}
-
-fn parse_url(text: &str) -> Result<String, String> {
-    let is_web = |url: &Url| matches!(url.scheme(), "http" | "https") && url.has_host();
-    // What else is wrong with it does not matter: it is shown whole.
-    match Url::parse(text).ok().filter(is_web) {
-        Some(_) => Ok(text.to_owned()),
-        None => Err(format!(
-            "'{text}' is not a URL: expected https://host or http://host"
-        )),
-    }
-}
-
-/// Drops a folder from a relay's URL. kukuri has always ignored it, but iroh would look for the relay in there.
-fn parse_url_without_folder(text: &str) -> Result<String, String> {
-    match Url::parse(&parse_url(text)?) {
-        Ok(mut url) if url.path().matches('/').count() > 1 => {
-            url.set_path("/");
-            Ok(url.into())
-        }
-        _ => Ok(text.to_owned()),
-    }
-}
-
-/// The message shows only the start of the text: a path may be a secret, and reports quote such messages.
-fn parse_relay(text: &str) -> Result<RelayUrl, String> {
-    text.parse().map_err(|error| {
-        let rest = text.split_once("://").map_or(text, |(_, rest)| rest);
-        let host = rest.split(['/', '?', '#']).next().unwrap_or_default();
-        format!("the item with '{host}': {error}")
-    })
-}
-
-fn parse_peer(text: &str) -> Result<PeerSpec, String> {
-    let whole = text.split_once('@').map(|(id, addresses)| {
-        let addresses: Vec<String> = addresses.split('+').map(with_loopback).collect();
-        format!("{id}@{}", addresses.join("+"))
-    });
-    let peer = whole.as_deref().unwrap_or(text).parse::<PeerSpec>();
-    peer.map_err(|error| format!("'{text}': {error} (expected <endpoint id>@ip:port)"))
-}
-
-fn parse_host_port(text: &str) -> Result<String, String> {
-    let text = with_loopback(text);
-    let port = text.rsplit_once(':').filter(|(host, _)| !host.is_empty());
-    // What is no port is refused below, with the whole text.
-    match port.and_then(|(_, port)| port.parse::<u16>().ok()) {
-        Some(port) if port > 0 => Ok(text),
-        _ => Err(format!("'{text}' is not an address: expected host:port")),
-    }
-}
-
-/// Takes the values out by name; what is left at the end is unknown.
-pub(super) struct Reader {
-    values: BTreeMap<String, Value>,
-}
-
-impl Reader {
-    pub(super) fn new(values: BTreeMap<String, Value>) -> Self {
-        Self { values }
-    }
-
-    /// Where each key was set.
-    fn origins(&self) -> BTreeMap<String, String> {
-        let origin = |(key, value): (&String, &Value)| (key.clone(), where_set(value));
-        self.values.iter().map(origin).collect()
-    }
-
-    fn is_set(&self, key: &str) -> bool {
-        self.values.contains_key(key)
-    }
-
-    fn take(&mut self, key: &'static str) -> Option<Value> {
-        debug_assert!(keys::kind_of(key).is_some(), "{key} is missing in KEYS");
-        self.values.remove(key)
-    }
-
-    fn text(&mut self, key: &'static str) -> Result<Option<String>, ConfigError> {
-        let Some(value) = self.take(key) else {
-            return Ok(None);
-        };
-        match value.kind {
-            ValueKind::String(text) if !text.is_empty() => Ok(Some(text)),
-            ValueKind::String(_) => Ok(None),
-            _ => Err(wrong(
-                key,
-                &value,
-                format!("expected text, found {}", shown(&value)),
-            )),
-        }
-    }
-
-    fn address(&mut self, key: &'static str) -> Result<Option<SocketAddr>, ConfigError> {
-        let Some(value) = self.take(key) else {
-            return Ok(None);
-        };
-        let text = as_text(&value);
-        if text.as_deref() == Some("") {
-            return Ok(None);
-        }
-        // The parser says only that it is no address. The message shows the text and an example.
-        let address = text.and_then(|text| parse_address(&text).ok());
-        address.map(Some).ok_or_else(|| {
-            let found = shown(&value);
-            let problem =
-                format!("expected a port, or an address such as 127.0.0.1:9464, found {found}");
-            wrong(key, &value, problem)
-        })
-    }
-
-    fn path(&mut self, key: &'static str) -> Result<Option<PathBuf>, ConfigError> {
-        let text = self.text(key)?;
-        Ok(text.map(|text| in_home_folder(text.as_ref())))
-    }
-
-    fn word<T: Copy + Default>(
-        &mut self,
-        key: &'static str,
-        words: &[(&str, T)],
-    ) -> Result<T, ConfigError> {
-        self.word_or(key, T::default(), words)
-    }
-
-    fn word_or<T: Copy>(
-        &mut self,
-        key: &'static str,
-        default: T,
-        words: &[(&str, T)],
-    ) -> Result<T, ConfigError> {
-        let Some(value) = self.take(key) else {
-            return Ok(default);
-        };
-        let found = match &value.kind {
-            ValueKind::String(text) => words.iter().find(|(word, _)| is_word(text, word)),
-            _ => None,
-        };
-        found.map(|(_, meaning)| *meaning).ok_or_else(|| {
-            let names: Vec<&str> = words.iter().map(|(word, _)| *word).collect();
-            wrong(
-                key,
-                &value,
-                format!("expected {}, found {}", names.join(" or "), shown(&value)),
-            )
-        })
-    }
-
-    fn chosen_store(&mut self) -> Result<Option<ChosenStore>, ConfigError> {
-        const KEY: &str = "keyring.store";
-        let Some(origin) = self.values.get(KEY).map(origin_of) else {
-            return Ok(None);
-        };
-        let words = [KeyringStore::Os, KeyringStore::File].map(|store| (store.word(), store));
-        let store = self.word(KEY, &words)?;
-        Ok(Some(ChosenStore { store, origin }))
-    }
-
-    fn switch(&mut self, key: &'static str, default: bool) -> Result<bool, ConfigError> {
-        let Some(value) = self.take(key) else {
-            return Ok(default);
-        };
-        match &value.kind {
-            ValueKind::Boolean(on) => Ok(*on),
-            ValueKind::String(text) if is_word(text, "true") => Ok(true),
-            ValueKind::String(text) if is_word(text, "false") => Ok(false),
-            _ => Err(wrong(
-                key,
-                &value,
-                format!("expected true or false, found {}", shown(&value)),
-            )),
-        }
-    }
-
-    fn number<N>(
-        &mut self,
-        key: &'static str,
-        default: N,
-        range: std::ops::RangeInclusive<u64>,
-    ) -> Result<N, ConfigError>
-    where
-        N: TryFrom<u64>,
-    {
-        let Some(value) = self.take(key) else {
-            return Ok(default);
-        };
-        // Whatever is no number, or too great for the key, is refused below with what was found.
-        let number = match &value.kind {
-            ValueKind::I64(number) => u64::try_from(*number).ok(),
-            ValueKind::U64(number) => Some(*number),
-            // As above.
-            ValueKind::String(text) => text.trim().parse().ok(),
-            _ => None,
-        };
-        number
-            .filter(|n| range.contains(n))
-            // As above.
-            .and_then(|n| N::try_from(n).ok())
-            .ok_or_else(|| {
-                let low = range.start();
-                let high = range.end();
-                wrong(
-                    key,
-                    &value,
-                    format!(
-                        "expected a whole number from {low} to {high}, found {}",
-                        shown(&value)
-                    ),
-                )
-            })
-    }
-
-    /// A number of bytes: zero, or from `least` on.
-    fn size(&mut self, key: &'static str, least: u64) -> Result<Option<u64>, ConfigError> {
-        let Some(value) = self.take(key) else {
-            return Ok(None);
-        };
-        let bytes = as_text(&value).and_then(|text| match key {
-            UPLOAD_MAX => parse_size(text.trim_end_matches("/s")),
-            _ => parse_size(&text),
-        });
-        let bytes = bytes.filter(|bytes| *bytes == 0 || (least..=BYTES_MOST).contains(bytes));
-        bytes.map(Some).ok_or_else(|| {
-            let zero = if least > 0 { " (or 0 for no ceiling)" } else { "" };
-            let problem = format!(
-                "expected a size such as '5 GiB', from {least} to {BYTES_MOST} bytes{zero}, found {}",
-                shown(&value)
-            );
-            wrong(key, &value, problem)
-        })
-    }
-
-    /// A size that has no default value. An empty text sets nothing, as for other such keys.
-    fn quota(&mut self, key: &'static str, least: u64) -> Result<Option<u64>, ConfigError> {
-        if self
-            .values
-            .get(key)
-            .and_then(as_text)
-            .is_some_and(|text| text.is_empty())
-        {
-            self.take(key);
-        }
-        self.size(key, least)
-    }
-
-    /// A size, with zero for no ceiling.
-    fn ceiling(
-        &mut self,
-        key: &'static str,
-        default: Option<u64>,
-        least: u64,
-    ) -> Result<Option<u64>, ConfigError> {
-        let size = self.size(key, least)?;
-        Ok(size.map_or(default, |bytes| (bytes > 0).then_some(bytes)))
-    }
-
-    fn list<T>(&mut self, key: &'static str, form: &str) -> Result<Vec<T>, ConfigError>
-    where
-        T: FromStr,
-        T::Err: Display,
-    {
-        self.list_of(key, |text| {
-            text.parse()
-                .map_err(|error| format!("'{text}': {error} (expected {form})"))
-        })
-    }
-
-    fn list_of<T>(
-        &mut self,
-        key: &'static str,
-        parse: impl Fn(&str) -> Result<T, String>,
-    ) -> Result<Vec<T>, ConfigError> {
-        let Some(value) = self.take(key) else {
-            return Ok(Vec::new());
-        };
-        // One item needs no brackets.
-        let items = match &value.kind {
-            ValueKind::Array(items) => items.as_slice(),
-            _ => std::slice::from_ref(&value),
-        };
-        let parsed = items.iter().map(|item| match as_text(item) {
-            Some(text) => parse(&text),
-            None => Err(format!("expected a list of texts, found {}", shown(item))),
-        });
-        let parsed: Result<Vec<T>, String> = parsed.collect();
-        parsed.map_err(|problem| wrong(key, &value, problem))
-    }
-
-    fn finish(self) -> Result<(), ConfigError> {
-        match self.values.into_iter().next() {
-            None => Ok(()),
-            Some((key, value)) => Err(ConfigError::UnknownKey {
-                similar: keys::similar_to(&key),
-                origin: origin_of(&value),
-                key,
-            }),
+    /// The name that configuration and JSON use.
+    pub fn code(self) -> &'static str {
+        match self {
+            NetworkMode::Internet => "internet",
+            NetworkMode::Serverless => "serverless",
+            NetworkMode::Lan => "lan",
         }
     }
 }
 
-/// A text, or the digits of a whole number.
-fn as_text(value: &Value) -> Option<String> {
-    match &value.kind {
-        ValueKind::String(text) => Some(text.clone()),
-        ValueKind::I64(number) => Some(number.to_string()),
-        ValueKind::U64(number) => Some(number.to_string()),
-        _ => None,
+/// Which addresses of this node others can read on the DHT.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum PublishAddresses {
+    /// The relay's and public ones in mode `internet`, direct ones in mode `serverless`.
+    #[default]
+    Auto,
+    /// The relay's.
+    Relay,
+    /// Direct ones.
+    Direct,
+    /// None.
+    None,
+}
+
+impl PublishAddresses {
+    const WORDS: &[(&str, Self)] = &[
+        ("auto", Self::Auto),
+        ("relay", Self::Relay),
+        ("direct", Self::Direct),
+        ("none", Self::None),
+    ];
+}
+
+/// Where the keys are kept.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum KeyringStore {
+    /// The operating system's keyring.
+    #[default]
+    Os,
+    /// A file sealed with a passphrase.
+    File,
+}
+
+impl KeyringStore {
+    const WORDS: &[(&str, Self)] = &[("os", Self::Os), ("file", Self::File)];
+
+    /// As in the configuration.
+    pub fn word(self) -> &'static str {
+        self.kind().code()
+    }
+
+    /// The kind of vault.
+    pub fn kind(self) -> KeyStore {
+        match self {
+            KeyringStore::Os => KeyStore::Os,
+            KeyringStore::File => KeyStore::File,
+        }
     }
 }
 
-fn wrong(key: &str, value: &Value, problem: String) -> ConfigError {
-    ConfigError::Value {
-        key: key.to_owned(),
-        origin: where_set(value),
-        problem,
-    }
+/// A store that was chosen, and where: a profile may have its keys elsewhere already.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ChosenStore {
+    /// Which.
+    pub store: KeyringStore,
+    /// The file, variable or flag.
+    pub origin: String,
 }
 
-/// Where a value was set; a list in a file knows it by its items only.
-fn where_set(value: &Value) -> String {
-    let in_list = match &value.kind {
-        ValueKind::Array(items) => items.first().map(origin_of),
-        _ => None,
-    };
-    match value.origin() {
-        Some(origin) => origin.to_owned(),
-        None => in_list.unwrap_or_else(|| origin_of(value)),
-    }
+/// The form of log lines.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum LogFormat {
+    /// For people.
+    #[default]
+    Text,
+    /// One JSON object per line.
+    Json,
 }
 
-fn shown(value: &Value) -> String {
-    match &value.kind {
-        ValueKind::String(text) => format!("'{text}'"),
-        ValueKind::Array(_) => "a list".to_owned(),
-        ValueKind::Table(_) => "a table".to_owned(),
-        ValueKind::Nil => "nothing".to_owned(),
-        other => other.to_string(),
-    }
+impl LogFormat {
+    const WORDS: &[(&str, Self)] = &[("text", Self::Text), ("json", Self::Json)];
 }

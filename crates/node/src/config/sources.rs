@@ -11,7 +11,7 @@ use ::config::{FileFormat, Format as _, Map, Source, Value, ValueKind};
 use kukuri_domain::encoding::{text_of, with_plain_line_ends};
 
 use super::{
-    ConfigError,
+    ConfigError, KEYS,
     keys::{self, Kind},
 };
 use crate::home::read_if_present;
@@ -46,6 +46,9 @@ fn is_of_service(name: &str, text: &str) -> bool {
         || has_number
         || name.ends_with("_PORT") && is_address
 }
+
+/// The value of each key that is set somewhere, by its dotted name.
+pub(super) type Values = BTreeMap<String, Value>;
 
 /// Keys with text values and their origins.
 #[derive(Debug, Clone)]
@@ -134,7 +137,7 @@ pub(super) fn split_list(text: &str) -> impl Iterator<Item = &str> {
 
 /// The crate reads a key as a path expression, so only names from the table may reach it.
 pub(super) fn known(key: String, origin: &str) -> Result<&'static str, ConfigError> {
-    match keys::KEYS.iter().find(|known| known.name == key) {
+    match KEYS.iter().find(|known| known.name == key) {
         Some(known) => Ok(known.name),
         None => Err(ConfigError::UnknownKey {
             similar: keys::similar_to(&key),
@@ -159,7 +162,7 @@ fn value(key: &str, text: &str, origin: &str) -> Value {
 
 /// Nested tables as dotted names. An empty table is kept, so that it is refused, unless it is one
 /// that keys belong to: somebody took the last key out of it.
-pub(super) fn flatten(prefix: &str, value: Value, flat: &mut BTreeMap<String, Value>) {
+pub(super) fn flatten(prefix: &str, value: Value, flat: &mut Values) {
     match value.kind {
         ValueKind::Table(table) if !table.is_empty() || keys::is_table(prefix) => {
             for (name, inner) in table {
@@ -182,10 +185,11 @@ pub(super) fn of_variable(name: &str) -> String {
     format!("environment variable {name}")
 }
 
-/// The origin that a value came from, in words.
+/// The origin that a value came from, in words. A list in a file may know it by its items only.
 pub(super) fn origin_of(value: &Value) -> String {
-    match value.origin() {
-        Some(origin) => origin.to_owned(),
-        None => "configuration file".to_owned(),
+    match (value.origin(), &value.kind) {
+        (Some(origin), _) => origin.to_owned(),
+        (None, ValueKind::Array(items)) if !items.is_empty() => origin_of(&items[0]),
+        (None, _) => "configuration file".to_owned(),
     }
 }

@@ -41,6 +41,7 @@ fn hint_of(error: ConfigError) -> String {
 fn without_any_source_the_defaults_hold() {
     let settings = load_from("", &[], &[]).expect("the defaults are valid");
     assert_eq!(settings, Settings::default());
+    assert_eq!(settings.file_settings(), FileSettings::default());
     assert!(settings.dht_enabled());
     assert_eq!(settings.discovery.dht.rate_limit_per_min, 10);
     assert_eq!(settings.discovery.dht.republish_secs, 300);
@@ -50,9 +51,9 @@ fn without_any_source_the_defaults_hold() {
 fn a_ceiling_is_none_or_large_enough_to_be_of_use() {
     let ceiling = |flag: &str| {
         let flag = format!("storage.topic_bytes_max={flag}");
-        load_from("", &[], &[&flag]).map(|settings| settings.storage.topic_bytes_max)
+        load_from("", &[], &[&flag]).map(|settings| settings.storage.topic_quota())
     };
-    assert_eq!(Settings::default().storage.topic_bytes_max, Some(1 << 30));
+    assert_eq!(Settings::default().storage.topic_quota(), Some(1 << 30));
     assert_eq!(ceiling("0").expect("no ceiling"), None);
     assert_eq!(ceiling("1048576").expect("the least"), Some(1_048_576));
     for refused in ["1", "1048575", "-1", "a lot", "1125899906842625"] {
@@ -69,18 +70,21 @@ fn a_ceiling_is_none_or_large_enough_to_be_of_use() {
 #[test]
 fn a_quota_that_is_set_covers_private_topics_even_at_the_default_size() {
     let default = load_from("", &[], &[]).expect("valid");
-    assert!(default.storage.exempts_private);
+    assert!(default.storage.exempts_private());
+    let files = default.file_settings();
     assert_eq!(
-        (default.files.bytes_max, default.files.cache_bytes_max),
+        (files.bytes_max, files.cache_bytes_max),
         (None, Some(5 << 30))
     );
     assert!(
         !typed("storage.topic_bytes_max", "'1 GiB'")
             .storage
-            .exempts_private
+            .exempts_private()
     );
     assert_eq!(
-        typed("storage.files_bytes_max", "'5 GiB'").files.bytes_max,
+        typed("storage.files_bytes_max", "'5 GiB'")
+            .file_settings()
+            .bytes_max,
         Some(5 << 30)
     );
 }
@@ -169,7 +173,10 @@ fn the_keys_of_files_have_their_words_and_limits() {
         disk_free_min: 0,
         ..FileSettings::default()
     };
-    assert_eq!(load_from(file, &[], &[]).expect("valid").files, expected);
+    assert_eq!(
+        load_from(file, &[], &[]).expect("valid").file_settings(),
+        expected
+    );
     for (flag, part) in [
         ("files.fetch=never", "auto or private or all or asked"),
         ("files.metered=true", "auto or yes or no"),
@@ -384,7 +391,7 @@ fn suggested_relays_stand_once_and_may_be_none() {
     assert_eq!(suggested("[]"), []);
     assert_eq!(suggested("['a.example', 'wss://a.example/']").len(), 1);
     let key = KEYS.iter().find(|key| key.name == "mailbox.suggested");
-    let documented = suggested(key.expect("a key").default);
+    let documented = suggested(&key.expect("a key").default);
     assert_eq!(documented, Settings::default().mailbox.suggested);
 }
 
@@ -598,7 +605,7 @@ fn a_broken_file_and_a_broken_flag_are_refused() {
 
 #[test]
 fn every_key_of_the_table_is_read() {
-    for key in KEYS {
+    for key in KEYS.iter() {
         // A table where a value belongs is wrong for every key; an unread key would be "unknown".
         let file = format!("[{}]\nx = 1\n", key.name);
         let error = load_from(&file, &[], &[]).expect_err("a table is no value");
@@ -617,7 +624,7 @@ fn every_key_of_the_table_is_read() {
 fn every_key_of_the_table_is_documented() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/reference/configuration.md");
     let page = fs::read_to_string(path).expect("the page is there");
-    for key in KEYS {
+    for key in KEYS.iter() {
         assert!(
             page.contains(&format!("| `{}` |", key.name)),
             "{} is missing",

@@ -33,7 +33,8 @@ async fn doctor_tells_its_own_public_address_from_another() {
     let start = async |listen| {
         Site::with(roots.clone(), |settings| {
             settings.listen = Some(listen);
-            settings.certificate = Some((file.clone(), file.clone()));
+            settings.certificate = Some(file.clone());
+            settings.key = Some(file.clone());
             settings.public_url = public_url.parse().ok();
         })
         .await

@@ -342,7 +342,7 @@ fn only_the_mode_lan_dials_no_relay_of_a_mailbox() {
 #[test]
 fn no_key_is_without_a_test_of_its_effect() {
     let here = effects();
-    for key in KEYS {
+    for key in KEYS.iter() {
         let is_here = here.iter().any(|(name, ..)| *name == key.name);
         let is_there = ELSEWHERE.iter().any(|(name, ..)| *name == key.name);
         assert!(is_here != is_there, "{}", key.name);
