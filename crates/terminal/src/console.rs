@@ -40,11 +40,6 @@ impl Console {
         }
     }
 
-    /// Whether the output understands colours, and the user wants them.
-    pub fn has_colours(&self) -> bool {
-        self.has_colours
-    }
-
     /// Columns to fill.
     pub fn columns(&self) -> usize {
         self.columns

@@ -1,4 +1,4 @@
-//! The terminal while somebody chats: messages above, the line that is being typed below.
+//! The terminal in the chat and at the prompt of the shell: messages above, the line that is being typed below.
 //!
 //! Owns raw mode, the keyboard thread and every byte written to the terminal. The typed line
 //! takes exactly one row (a longer one is shown in part), so that a message can replace it and
@@ -89,23 +89,37 @@ impl Screen {
     /// # Errors
     /// The system's error if standard input is no terminal.
     pub fn open() -> io::Result<Self> {
-        terminal::enable_raw_mode()?;
-        execute!(io::stdout(), EnableBracketedPaste)?;
-        let columns = terminal::size().map_or(COLUMNS_DEFAULT, |(columns, _)| usize::from(columns));
+        let screen = Self::closed(Vec::new());
+        screen.take_over(PROMPT)?;
+        Ok(screen)
+    }
+
+    /// A screen that does not have the terminal yet. The arrow keys will bring back the lines of `history`.
+    pub(crate) fn closed(history: Vec<String>) -> Self {
         let state = State {
-            prompt: PROMPT.to_owned(),
-            line: Line::default(),
-            columns,
-            active: true,
+            prompt: String::new(),
+            line: Line::with_history(history),
+            columns: COLUMNS_DEFAULT,
+            active: false,
             replaceable: None,
         };
-        let screen = Self {
+        Self {
             shared: Arc::new(Shared {
                 state: Mutex::new(state),
             }),
-        };
-        screen.state().redraw("");
-        Ok(screen)
+        }
+    }
+
+    /// Takes over the terminal until [`Screen::close`], and shows a prompt.
+    pub(crate) fn take_over(&self, prompt: &str) -> io::Result<()> {
+        terminal::enable_raw_mode()?;
+        execute!(io::stdout(), EnableBracketedPaste)?;
+        let mut state = self.state();
+        state.prompt = prompt.to_owned();
+        state.columns = columns().unwrap_or(COLUMNS_DEFAULT);
+        state.active = true;
+        state.redraw("");
+        Ok(())
     }
 
     /// Reads the keyboard on a thread of its own. It sleeps in the system until a key comes, and
@@ -115,18 +129,31 @@ impl Screen {
         let screen = self.clone();
         std::thread::spawn(move || {
             loop {
-                let typed = match keyboard::read() {
-                    Ok(event) => screen.state().apply(event),
-                    Err(_terminal_is_gone) => Some(Typed::End),
-                };
-                let is_last = typed == Some(Typed::End);
-                let is_taken = typed.is_none_or(|typed| sender.blocking_send(typed).is_ok());
-                if is_last || !is_taken {
+                let typed = screen.next_typed();
+                let is_last = typed == Typed::End;
+                if sender.blocking_send(typed).is_err() || is_last {
                     return;
                 }
             }
         });
         receiver
+    }
+
+    /// Edits the line until a key needs an answer. Blocks.
+    pub(crate) fn next_typed(&self) -> Typed {
+        while let Ok(event) = keyboard::read() {
+            if let Some(typed) = self.state().apply(event) {
+                return typed;
+            }
+        }
+        Typed::End
+    }
+
+    /// Discards what was typed.
+    pub(crate) fn clear_line(&self) {
+        let mut state = self.state();
+        state.line.clear();
+        state.redraw("");
     }
 
     /// Prints lines above the typed one.

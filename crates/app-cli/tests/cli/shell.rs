@@ -17,9 +17,9 @@ fn shell(scene: &Scene, args: &[&str], input: &str) -> crate::program::Said {
     run(&mut scene.home.kukuri(&all), input)
 }
 
-/// What a terminal gets when a command prints this line: before it the keyboard is given back.
+/// What a terminal gets when a command prints this line, right below the command.
 fn answer(line: &str) -> String {
-    format!("\x1b[?2004l{line}\r\n")
+    format!("\r\n{line}\r\n")
 }
 
 #[test]

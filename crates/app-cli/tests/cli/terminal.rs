@@ -21,9 +21,6 @@ use crate::{
     program::{Home, json_of, run, until},
 };
 
-/// With this a program asks where the cursor is.
-const WHERE: &[u8] = b"\x1b[6n";
-
 /// A program on a terminal of 24 rows.
 pub struct Terminal {
     child: Child,
@@ -75,11 +72,6 @@ impl Terminal {
         std::thread::spawn(move || {
             let mut buffer = [0; 4_096];
             while let Ok(n @ 1..) = screen.read(&mut buffer) {
-                // Like every terminal it says where its cursor is.
-                let asked = buffer[..n].windows(WHERE.len()).any(|part| part == WHERE);
-                if asked && screen.write_all(b"\x1b[1;1R").is_err() {
-                    return;
-                }
                 if sender.send(buffer[..n].to_vec()).is_err() {
                     return;
                 }

@@ -9,11 +9,10 @@ use clap::CommandFactory as _;
 use kukuri_node::{Code, Failure};
 use kukuri_terminal::{
     console,
-    editor::{Editor, LineCompleter, TopicInUse, news},
+    editor::{Editor, LineCompleter, news},
     failure,
     language::say,
     render,
-    screen::{self, Typed},
     stopping::StopGuard,
 };
 use tokio::{runtime::Handle, sync::watch, task::JoinSet};
@@ -28,14 +27,8 @@ pub(super) async fn run(
 ) -> Result<(), Failure> {
     let client = shell.client();
     welcome(shell).await?;
-    let in_use = TopicInUse::default();
-    let completer = LineCompleter {
-        client: client.clone(),
-        topic: in_use.clone(),
-        commands: in_users_language(ShellLine::command()),
-        runtime: Handle::current(),
-    };
-    let mut editor = Editor::start(completer, history, is_post, shell.console.has_colours());
+    let commands = in_users_language(ShellLine::command());
+    let mut editor = Editor::new(history, is_post);
     let (topic, followed) = watch::channel(shell.topic.clone());
     let mut news = JoinSet::new();
     news.spawn(news::print(
@@ -46,24 +39,23 @@ pub(super) async fn run(
         editor.printer(),
     ));
     loop {
-        in_use.set(shell.topic.clone());
         topic.send_if_modified(|followed| {
             let is_other = *followed != shell.topic;
             followed.clone_from(&shell.topic);
             is_other
         });
-        let typed = tokio::select! {
-            typed = async { editor.line(prompt(shell).await).await } => typed,
-            () = guard.asked() => {
-                editor.stop().await;
-                screen::restore();
-                return Err(Failure::interrupted());
-            }
+        let completer = LineCompleter {
+            client: client.clone(),
+            topic: shell.topic.clone(),
+            commands: commands.clone(),
+            runtime: Handle::current(),
         };
-        let line = match typed {
-            Typed::Line(line) => line,
-            Typed::Interrupt | Typed::NotText(_) | Typed::Tab(_) => continue,
-            Typed::End => return Ok(()),
+        let line = tokio::select! {
+            line = async { editor.line(&prompt(shell).await, completer).await } => line,
+            () = guard.asked() => return Err(Failure::interrupted()),
+        };
+        let Some(line) = line else {
+            return Ok(());
         };
         let part = guard.begin_part();
         let done = tokio::select! {

@@ -3,15 +3,11 @@
 //! Must never put a character into the line that turns or hides what stands around it: a key that
 //! others chose is quoted.
 
-use std::{
-    sync::{Arc, Mutex, PoisonError},
-    time::Duration,
-};
+use std::time::Duration;
 
 use clap::Command;
 use kukuri_application::views::NamedTopic;
 use kukuri_node::{Client, client::EntryQuery};
-use reedline::{Completer, CompletionResult, Span, Suggestion};
 use tokio::{runtime::Handle, time::timeout};
 
 use crate::quoting::{quoted, words};
@@ -22,31 +18,12 @@ const KEYS_MAX: u32 = 100;
 /// How long somebody who pressed Tab waits for keys or topics.
 const PATIENCE: Duration = Duration::from_millis(500);
 
-/// The topic in use, as the keyboard's thread sees it.
-#[derive(Debug, Clone, Default)]
-pub struct TopicInUse(Arc<Mutex<Option<NamedTopic>>>);
-
-impl TopicInUse {
-    /// The topic, if one is chosen.
-    pub fn get(&self) -> Option<NamedTopic> {
-        self.0
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
-            .clone()
-    }
-
-    /// Records which topic is in use now.
-    pub fn set(&self, topic: Option<NamedTopic>) {
-        *self.0.lock().unwrap_or_else(PoisonError::into_inner) = topic;
-    }
-}
-
 /// Completes lines, on the keyboard's thread.
 pub struct LineCompleter {
     /// Who knows topics and keys.
     pub client: Client,
     /// Whose keys are offered.
-    pub topic: TopicInUse,
+    pub topic: Option<NamedTopic>,
     /// The commands that a line can begin with, in the user's language.
     pub commands: Command,
     /// Where the client is asked.
@@ -100,76 +77,50 @@ impl Wanted {
 }
 
 impl LineCompleter {
-    /// What begins so, and what is said about it.
-    fn found(&self, wanted: &Wanted) -> Vec<(String, Option<String>)> {
-        let begins = |name: &str| name.starts_with(&wanted.begin);
-        match &wanted.kind {
+    /// Returns the byte at which the last word of `typed` starts, and the words that may replace it.
+    pub(super) fn complete(&self, typed: &str) -> Option<(usize, Vec<String>)> {
+        let wanted = Wanted::of(typed)?;
+        Some((wanted.start, self.found(&wanted)?))
+    }
+
+    fn found(&self, wanted: &Wanted) -> Option<Vec<String>> {
+        let begins = |name: &String| name.starts_with(&wanted.begin);
+        Some(match &wanted.kind {
             Kind::Command => {
                 let commands = self.commands.get_subcommands();
-                let commands = commands.filter(|command| begins(command.get_name()));
-                commands
-                    .map(|command| {
-                        let about = command.get_about().map(ToString::to_string);
-                        (command.get_name().to_owned(), about)
-                    })
-                    .collect()
+                let names = commands.map(|command| command.get_name().to_owned());
+                names.filter(begins).collect()
             }
             Kind::Option { command } => {
-                let Some(command) = self.commands.find_subcommand(command) else {
-                    return Vec::new();
-                };
-                let options = command.get_arguments().filter_map(|arg| {
-                    let name = format!("--{}", arg.get_long()?);
-                    let help = arg.get_help().map(ToString::to_string);
-                    begins(&name).then_some((name, help))
-                });
-                options.collect()
+                let arguments = self.commands.find_subcommand(command)?.get_arguments();
+                let names = arguments.filter_map(|arg| Some(format!("--{}", arg.get_long()?)));
+                names.filter(begins).collect()
             }
             Kind::Topic => {
                 // What cannot be read completes nothing; the command says why.
                 let topics = self.wait(async { self.client.topics().await.unwrap_or_default() });
                 let names = topics.into_iter().map(|topic| topic.name.to_string());
-                let names = names.filter(|name| begins(name));
-                names.map(|name| (quoted(&name), None)).collect()
+                names.filter(begins).map(|name| quoted(&name)).collect()
             }
             Kind::Key => {
-                let Some(topic) = self.topic.get() else {
-                    return Vec::new();
-                };
-                let query = EntryQuery::first_page(&topic, &wanted.begin, KEYS_MAX);
+                let topic = self.topic.as_ref()?;
+                let query = EntryQuery::first_page(topic, &wanted.begin, KEYS_MAX);
                 // As above: the command says why.
                 let page = self.wait(async {
                     let page = self.client.entries(&query).await;
                     page.map(|page| page.entries).unwrap_or_default()
                 });
-                let keys = page.into_iter().map(|entry| quoted(entry.key.as_str()));
-                keys.map(|key| (key, None)).collect()
+                page.iter()
+                    .map(|entry| quoted(entry.key.as_str()))
+                    .collect()
             }
-        }
+        })
     }
 
     fn wait<T: Default>(&self, asked: impl Future<Output = T>) -> T {
         self.runtime
             .block_on(async { timeout(PATIENCE, asked).await })
             .unwrap_or_default()
-    }
-}
-
-impl Completer for LineCompleter {
-    fn complete(&mut self, line: &str, pos: usize) -> CompletionResult {
-        let wanted = line.get(..pos).and_then(Wanted::of);
-        let Some(wanted) = wanted else {
-            return CompletionResult::fresh(Vec::new());
-        };
-        let found = self.found(&wanted).into_iter();
-        let suggestions = found.map(|(value, description)| Suggestion {
-            value,
-            description,
-            span: Span::new(wanted.start, pos),
-            append_whitespace: true,
-            ..Suggestion::default()
-        });
-        CompletionResult::fresh(suggestions.collect::<Vec<_>>())
     }
 }
 

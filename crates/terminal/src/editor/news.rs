@@ -3,15 +3,10 @@
 //! Must never stop the node: when more comes than the terminal takes, some is left out, and that is
 //! said.
 
-use std::{
-    sync::mpsc::{SyncSender, TrySendError},
-    time::Duration,
-};
-
 use chrono::Local;
 use kukuri_application::views::{NamedTopic, TopicEvent};
 use kukuri_node::{Client, Failure};
-use tokio::{sync::watch, time::sleep};
+use tokio::sync::{mpsc::Sender, watch};
 
 use crate::{
     failure::in_one_line,
@@ -20,16 +15,13 @@ use crate::{
     render::Render,
 };
 
-/// When it is tried again after the terminal took no more.
-const RETRY: Duration = Duration::from_millis(100);
-
 /// Prints what others post in the topic in use, until that is dropped.
 pub async fn print(
     client: Client,
     mut topic: watch::Receiver<Option<NamedTopic>>,
     mut render: Render<Local>,
     columns: usize,
-    printer: SyncSender<String>,
+    printer: Sender<String>,
 ) {
     loop {
         let current = topic.borrow_and_update().clone();
@@ -58,7 +50,7 @@ async fn follow(
     topic: &NamedTopic,
     render: &mut Render<Local>,
     columns: usize,
-    printer: &SyncSender<String>,
+    printer: &Sender<String>,
 ) -> Result<(), Failure> {
     let mut events = client.subscribe(topic).await?;
     while let Some(event) = events.next().await {
@@ -91,12 +83,8 @@ async fn follow(
     Ok(())
 }
 
-/// Prints lines above the one that is typed, as soon as the terminal takes them. When it is gone,
-/// nobody would read them.
-async fn show(printer: &SyncSender<String>, lines: String) {
-    let mut waiting = lines;
-    while let Err(TrySendError::Full(lines)) = printer.try_send(waiting) {
-        waiting = lines;
-        sleep(RETRY).await;
-    }
+/// Prints lines above the one that is typed, as soon as the terminal takes them.
+async fn show(printer: &Sender<String>, lines: String) {
+    // When the editor is gone, nobody would read them.
+    let _ = printer.send(lines).await;
 }

@@ -35,6 +35,20 @@ pub struct View {
 }
 
 impl Line {
+    /// An empty line, after these earlier ones.
+    pub fn with_history(history: Vec<String>) -> Self {
+        Self {
+            history,
+            ..Self::default()
+        }
+    }
+
+    /// Empties the line without remembering it.
+    pub fn clear(&mut self) {
+        self.recalled = None;
+        self.show(String::new());
+    }
+
     /// Whether nothing was typed.
     pub fn is_empty(&self) -> bool {
         self.text.is_empty()
