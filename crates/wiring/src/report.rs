@@ -10,11 +10,10 @@ use std::{
 
 use chrono::{SecondsFormat, Utc};
 use kukuri_application::{
-    doctor::report::{Environment, Report, Setting, SettingValue},
+    doctor::report::{Environment, Report},
     views::ChecksView,
 };
 use kukuri_node::{
-    Settings,
     config::{KEYS, KeyView, Kind},
     logs,
 };
@@ -24,7 +23,7 @@ use crate::{
     place::Place,
 };
 
-/// How much of the end of the log is read: far more than a report shows.
+/// How much of the end of the log is read, for the counts of warnings and errors.
 const LOG_BYTES_MAX: u64 = 256 * 1024;
 
 /// Writes the report of a profile and its node, with these checks and settings.
@@ -36,20 +35,22 @@ pub async fn of_profile(place: &Place, checks: &ChecksView, keys: &[KeyView]) ->
         asked.and(access.close().await)
     };
     if let Err(failure) = asked.await {
-        report.record_failure(failure);
+        report.record_failure(&failure);
     }
     let made_at = Utc::now().to_rfc3339_opts(SecondsFormat::Secs, true);
-    let settings = keys.iter().filter_map(|key| setting(key, &place.settings));
+    let settings = keys.iter().filter_map(describe_setting);
     let environment = Environment {
         system: [vec![format!("made {made_at}")], system::lines()].concat(),
-        settings: settings.collect(),
+        settings: settings
+            .chain(["everything else has its default".to_owned()])
+            .collect(),
         log: end_of(&logs::path(&place.home, &place.settings.log)),
     };
     report.write(checks, &environment)
 }
 
-/// Returns `None` for a key that has its default.
-fn setting(key: &KeyView, settings: &Settings) -> Option<Setting> {
+/// Returns `None` for a key that has its default. A value is shown only if it can be nothing but a fixed word or a number.
+fn describe_setting(key: &KeyView) -> Option<String> {
     let origin = match (&key.variable, key.origin.as_ref()?) {
         (Some(_), _) => "environment",
         (None, origin) if origin.starts_with("--") => "command line",
@@ -57,12 +58,10 @@ fn setting(key: &KeyView, settings: &Settings) -> Option<Setting> {
     };
     let known = KEYS.iter().find(|known| known.name == key.key);
     let value = match known.map(|known| known.kind) {
-        _ if key.key == "network.bind" => SettingValue::Sockets(settings.network.bind.clone()),
-        Some(Kind::List) | None => SettingValue::List,
-        Some(_) => SettingValue::Text(key.value.as_deref().unwrap_or("-").to_owned()),
+        Some(Kind::Word | Kind::Switch | Kind::Number) => key.value.as_deref()?,
+        Some(Kind::Text | Kind::Path | Kind::List) | None => "set",
     };
-    let key = key.key;
-    Some(Setting { key, value, origin })
+    Some(format!("{} = {value} ({origin})", key.key))
 }
 
 fn end_of(log: &Path) -> io::Result<String> {

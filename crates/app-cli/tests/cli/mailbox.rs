@@ -237,7 +237,7 @@ fn slow_a_failing_mailbox_server_is_named_wherever_it_matters_and_never_in_a_rep
             |line: &str| line.starts_with("warn") && line.contains("relay.local failed");
         assert!(checks.lines().any(is_warning), "{checks}");
         let report = says(&ken, &["doctor", "--bundle", "-"]).out;
-        assert!(report.contains("the mailbox server address-"), "{report}");
+        assert!(report.contains("mailbox_server_failed"), "{report}");
         assert!(!report.contains("relay.local"), "{report}");
         for shown in [status, checks, report] {
             assert!(!shown.contains("/hidden"), "{shown}");

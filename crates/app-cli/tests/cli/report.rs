@@ -219,7 +219,7 @@ fn a_report_names_nobody_and_nothing() {
     let mut written = fs::read_to_string(&log).expect("a log");
     assert!(written.contains("TRACE"), "the log says everything");
     written.push_str(&format!(
-        "2026-12-23T16:50:29Z  INFO {SMUGGLED}::x: {SMUGGLED} of {SERVER}:443 at {ADDRESS}:4001 topic={LEFT_TOPIC} \
+        "2026-12-23T16:50:29Z  WARN {SMUGGLED}::x: {SMUGGLED} of {SERVER}:443 at {ADDRESS}:4001 topic={LEFT_TOPIC} \
          error=failed to open /home/{USER}/{SMUGGLED}\n"
     ));
     write_private(&log, &written);
@@ -234,8 +234,11 @@ fn a_report_names_nobody_and_nothing() {
     for part in [
         "topic-1: private",
         "topic-2: public",
-        "peer-2: lan",
-        "kukuri_",
+        ": lan, ",
+        "peer-1",
+        "node_runs",
+        "WARN of another library",
+        "log.file = set (environment)",
         "network.mode = \"serverless\"",
     ] {
         assert!(report.contains(part), "{part} is missing:\n{report}");

@@ -81,11 +81,11 @@ pub async fn run(args: &ProfileArgs, bundle: Option<Bundle>) -> Result<(), Failu
         (Some(bundle), false) => console.text(&say!(
             "\nkukuri wrote a report to {path}\n\
              It has the version, the system, the settings, these checks, how members were looked for, and\n\
-             the end of the log. Names, ids, addresses and paths have stand-ins such as topic-1.\n\
+             the number of warnings in the log. It has no names, ids, addresses or paths.\n\
              Read it before you share it.",
             "\n{path} に報告を書きました\n\
-             バージョン、システム、設定、この検査、メンバーの探し方、ログの終わりが入っています。\n\
-             名前、ID、アドレス、パスは topic-1 のような仮の名前に置き換えてあります。\n\
+             バージョン、システム、設定、この検査、メンバーの探し方、ログの警告の件数が入っています。\n\
+             名前、ID、アドレス、パスは入っていません。\n\
              公開する前に読んでください。",
             path = bundle.path.display()
         ))?,

@@ -110,7 +110,7 @@ pub(super) fn switch() -> Form<bool> {
 /// One of these words, in any letter case.
 pub(super) fn word<T: Copy>(words: &'static [(&'static str, T)]) -> Form<T> {
     let expected = Vec::from_iter(words.iter().map(|(word, _)| *word)).join(" or ");
-    single(Kind::Text, expected, move |text| {
+    single(Kind::Word, expected, move |text| {
         let found = words.iter().find(|(word, _)| is_word(text, word));
         found.map(|(_, meaning)| *meaning)
     })

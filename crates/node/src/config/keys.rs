@@ -7,8 +7,10 @@ use super::{document::toml_of, settings::KEYS};
 /// The type of a key's value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Kind {
-    /// Text, or one of a few words.
+    /// Text, such as an address.
     Text,
+    /// One of a few fixed words.
+    Word,
     /// A file or folder; a relative one begins at the working directory.
     Path,
     /// `true` or `false`.

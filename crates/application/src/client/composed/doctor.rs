@@ -20,7 +20,7 @@ use crate::{
         maintenance::doctor::{Doctor, NodeReports},
     },
     views::{
-        AuthorView, ChecksView, ExplainView, OwnDevicesView, PeerView, PushObservation, StatusView,
+        ChecksView, ExplainView, OwnDevicesView, PeerView, PushObservation, StatusView,
         WebObservation,
     },
 };
@@ -76,10 +76,6 @@ impl NodeReports for Client {
 
     async fn own_devices(&self) -> Result<OwnDevicesView, Failure> {
         self.own_devices().await
-    }
-
-    async fn muted(&self) -> Result<Vec<AuthorView>, Failure> {
-        self.muted().await
     }
 
     async fn check_push(&self) -> Result<PushObservation, Failure> {

@@ -3,7 +3,7 @@
 //! `kukuri doctor`, the app and scripts call it, with or without a running node. This file decides which checks run, in
 //! which order and with which time limits. Each check observes through the [`Probe`] port or asks the node. It returns
 //! a *finding*, which says what it saw, and for a problem a *cause*, which has the remedy. `judge` has the pure rules
-//! that turn observations into findings and causes, and `report` writes a redacted report for sharing.
+//! that turn observations into findings and causes, and `report` writes a report for sharing.
 //!
 //! No check may wait without a limit: one that hangs is itself a finding.
 

@@ -18,8 +18,8 @@ use crate::{
     catalogue::problems::BrowserProblem,
     ports::{Reason, RelayKind, UdpTarget},
     views::{
-        AuthorView, AutoBackupView, ExplainView, FileUsage, OwnDevicesView, PeerView,
-        PushObservation, SiteObservation, StatusView, TopicView, WebObservation,
+        AutoBackupView, ExplainView, FileUsage, OwnDevicesView, PeerView, PushObservation,
+        SiteObservation, StatusView, TopicView, WebObservation,
     },
 };
 
@@ -179,9 +179,6 @@ pub trait NodeReports: Send + Sync {
 
     /// The person's devices.
     async fn own_devices(&self) -> Result<OwnDevicesView, Failure>;
-
-    /// The muted authors.
-    async fn muted(&self) -> Result<Vec<AuthorView>, Failure>;
 
     /// The state of the browsers' push notifications.
     async fn check_push(&self) -> Result<PushObservation, Failure>;

@@ -155,10 +155,11 @@ async fn a_report_names_neither_the_servers_nor_the_people_of_a_mailbox() {
         assert!(!text.contains(private), "{private}: {text}");
     }
     for kept in [
-        "the mailbox server address-",
-        "failed 0 s ago: it cannot be reached",
-        "last answered 10 min ago",
-        "no sign that the mailbox is used by person-1",
+        "mailbox_server_failed ",
+        "error=(unreachable)",
+        "mailbox_server_works secs=600",
+        "mailbox_unused (",
+        "1 WARN of another library",
     ] {
         assert!(text.contains(kept), "{kept}: {text}");
     }

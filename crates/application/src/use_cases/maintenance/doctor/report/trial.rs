@@ -1,11 +1,10 @@
 //! Writes the report of a trial, in which two temporary nodes test whether kukuri works over the real network.
 //!
-//! Like the report of `doctor`, it is meant to be shared. Its own lines are fixed words and numbers, and every other
-//! text must be redacted.
+//! Like the report of `doctor`, it is meant to be shared. It has only fixed words, codes and numbers.
 
 use std::time::Duration;
 
-use super::{Report, section};
+use super::{Report, codes, describe_check, describe_conclusion, section};
 use crate::{
     ports::{RelayError, meters::Times},
     use_cases::maintenance::doctor::NodeReports,
@@ -15,8 +14,7 @@ use crate::{
 const INTRODUCTION: &str = "\
 # Trial of kukuri on the internet
 
-Two throw-away nodes on one machine. This report has no addresses or keys. Stand-ins such as `peer-1`
-and `address-1` are the same for the same thing; `…` is a text that was left out.
+Two throw-away nodes on one machine. This report has no addresses or keys. Peers are numbered.
 ";
 
 /// The report of a trial, while it is being collected.
@@ -57,15 +55,9 @@ impl Trial {
     /// whose name must not be shown.
     pub fn record_mailbox_server(&mut self, public_host: Option<&str>, error: Option<&RelayError>) {
         let host = public_host.unwrap_or("a configured one");
-        let mut error = error.cloned();
-        if let Some(RelayError::Refused { detail } | RelayError::Unreachable { detail }) =
-            &mut error
-        {
-            *detail = self.report.placeholders.text(detail);
-        }
         self.mailbox_servers.push(match error {
             None => format!("ok    {host}"),
-            Some(error) => format!("fails {host}: {error}"),
+            Some(error) => format!("fails {host}: {}", codes(error)),
         });
     }
 
@@ -78,22 +70,21 @@ impl Trial {
     ) {
         let report = &mut self.report;
         if let Err(failure) = report.ask(client).await {
-            report.record_failure(failure);
+            report.record_failure(&failure);
         }
-        let mut lines = [dht.lines(), report.node()].concat();
-        for explained in std::mem::take(&mut report.explained) {
-            lines.extend(report.explained(&explained));
-        }
+        let mut lines = dht.lines();
+        lines.append(&mut report.node);
+        lines.extend(report.topics.drain(..).flat_map(|(_, lines)| lines));
         section(&mut self.nodes, name, &lines);
     }
 
-    /// The report in Markdown. The lines about the `system` are not redacted.
-    pub fn write(mut self, system: &[String], checks: &ChecksView) -> String {
+    /// The report in Markdown. The lines about the `system` are shown as they are.
+    pub fn write(self, system: &[String], checks: &ChecksView) -> String {
         let mut text = INTRODUCTION.to_owned();
         section(&mut text, "System", system);
-        let mut lines = self.report.checks(checks);
+        let mut lines = Vec::from_iter(checks.checks.iter().map(describe_check));
         if checks.conclusion.cause.is_some() {
-            lines.extend(self.report.conclusion(&checks.conclusion));
+            lines.push(describe_conclusion(&checks.conclusion));
         }
         section(&mut text, "Checks", &lines);
         if !self.steps.is_empty() {
@@ -142,7 +133,7 @@ mod tests {
     use crate::ports::meters::TimeMeter;
 
     #[test]
-    fn the_words_of_a_relay_lose_the_address_in_them() {
+    fn the_words_of_a_relay_are_left_out() {
         let mut trial = Trial::default();
         let refusal = RelayError::from_refusal("blocked: 203.0.113.7");
         trial.record_mailbox_server(Some("relay.example"), Some(&refusal));
@@ -150,10 +141,7 @@ mod tests {
         let [refused, passed] = &trial.mailbox_servers[..] else {
             panic!("two lines")
         };
-        assert!(
-            refused.starts_with("fails relay.example: it refuses") && !refused.contains("203"),
-            "{refused}"
-        );
+        assert_eq!(refused, "fails relay.example: refused");
         assert_eq!(passed, "ok    a configured one");
     }
 
