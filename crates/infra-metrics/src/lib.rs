@@ -10,10 +10,10 @@ mod readings;
 
 use std::{convert::Infallible, io, net::SocketAddr, sync::Arc, time::Duration};
 
-use http_body_util::Full;
+use axum::response::{IntoResponse as _, Response};
 use hyper::{
-    Method, Request, Response, StatusCode,
-    body::{Bytes, Incoming},
+    Method, Request, StatusCode,
+    body::Incoming,
     header::{ACCEPT, CONTENT_TYPE, HOST},
     server::conn::http1,
     service::service_fn,
@@ -38,8 +38,6 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// After an error of the system, such as too many open files, the next connection is taken so much later.
 const PAUSE: Duration = Duration::from_millis(200);
-
-const PLAIN: &str = "text/plain; charset=utf-8";
 
 /// Reads the meters of the other adapters. It is called on each scrape, and must not block.
 pub type ReadMeters = Box<dyn Fn() -> Readings + Send + Sync>;
@@ -136,7 +134,7 @@ async fn serve_connection(stream: TcpStream, served: Arc<Served>) {
 }
 
 impl Served {
-    async fn answer(&self, request: &Request<Incoming>) -> Response<Full<Bytes>> {
+    async fn answer(&self, request: &Request<Incoming>) -> Response {
         let host = request.headers().get(HOST);
         // A page on the web can make a browser ask under a name of its own.
         if self.addr.ip().is_loopback() && !host.is_none_or(|host| is_local(host.as_bytes())) {
@@ -162,7 +160,7 @@ impl Served {
         }
     }
 
-    async fn metrics(&self, format: Format) -> Response<Full<Bytes>> {
+    async fn metrics(&self, format: Format) -> Response {
         let status = match self.client.status().await {
             Ok(status) => status,
             Err(error) => return unavailable(&error),
@@ -172,7 +170,7 @@ impl Served {
             Err(error) => return unavailable(&error),
         };
         match self.recorder.text(&status, &ages, &(self.read)(), format) {
-            Ok(body) => response(StatusCode::OK, format.content_type(), body),
+            Ok(body) => ([(CONTENT_TYPE, format.content_type())], body).into_response(),
             Err(error) => text(StatusCode::INTERNAL_SERVER_ERROR, &format!("{error}\n")),
         }
     }
@@ -195,7 +193,7 @@ fn format_for(request: &Request<Incoming>) -> Format {
 }
 
 /// A node is ready when it stores what members send it.
-fn readiness(status: &StatusView) -> Response<Full<Bytes>> {
+fn readiness(status: &StatusView) -> Response {
     let is_stalled = status.topics.iter().any(|topic| topic.stalled.is_some());
     if is_stalled {
         let why = "the database does not take what members send: kukuri status\n";
@@ -205,23 +203,15 @@ fn readiness(status: &StatusView) -> Response<Full<Bytes>> {
     }
 }
 
-fn unavailable(error: &Failure) -> Response<Full<Bytes>> {
+fn unavailable(error: &Failure) -> Response {
     text(
         StatusCode::SERVICE_UNAVAILABLE,
         &format!("{}\n", error.message),
     )
 }
 
-fn text(status: StatusCode, text: &str) -> Response<Full<Bytes>> {
-    response(status, PLAIN, text.to_owned())
-}
-
-fn response(status: StatusCode, kind: &'static str, body: String) -> Response<Full<Bytes>> {
-    let mut response = Response::new(Full::new(Bytes::from(body)));
-    *response.status_mut() = status;
-    let kind = hyper::header::HeaderValue::from_static(kind);
-    response.headers_mut().insert(CONTENT_TYPE, kind);
-    response
+fn text(status: StatusCode, text: &str) -> Response {
+    (status, text.to_owned()).into_response()
 }
 
 /// Whether a `Host` header names this machine and no name of the DNS.

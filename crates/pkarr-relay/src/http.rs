@@ -1,7 +1,6 @@
 //! The connections of the HTTP server.
 //!
-//! Owns their number and their time. hyper alone does this; a framework for four paths would only add to
-//! what everybody builds. `answers` says what each request gets.
+//! Owns their number and their time. `answers` says what each request gets.
 
 mod answers;
 

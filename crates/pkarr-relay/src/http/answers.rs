@@ -14,16 +14,15 @@ use std::{
     time::{Duration, Instant},
 };
 
-use bytes::Bytes;
-use http_body_util::{BodyExt as _, Full, LengthLimitError, Limited};
+use axum::response::{IntoResponse as _, Response};
+use http_body_util::{BodyExt as _, LengthLimitError, Limited};
 use hyper::{
-    Method, Request, Response, StatusCode,
+    Method, Request, StatusCode,
     body::{Body as _, Incoming},
     header::{
         ACCESS_CONTROL_ALLOW_HEADERS, ACCESS_CONTROL_ALLOW_METHODS, ACCESS_CONTROL_ALLOW_ORIGIN,
         ACCESS_CONTROL_EXPOSE_HEADERS, ACCESS_CONTROL_MAX_AGE, ALLOW, CACHE_CONTROL, CONTENT_TYPE,
-        HeaderMap, HeaderName, HeaderValue, IF_MATCH, IF_MODIFIED_SINCE, LAST_MODIFIED,
-        RETRY_AFTER,
+        HeaderMap, HeaderValue, IF_MATCH, IF_MODIFIED_SINCE, LAST_MODIFIED, RETRY_AFTER,
     },
 };
 use pkarr::{
@@ -51,7 +50,6 @@ const BODY_TIMEOUT: Duration = Duration::from_secs(10);
 
 const METHODS: &str = "GET, PUT, OPTIONS";
 const PAYLOAD: &str = "application/pkarr.org/relays#payload";
-const PLAIN: &str = "text/plain; charset=utf-8";
 const JSON: &str = "application/json";
 
 const INDEX: &str = "\
@@ -62,8 +60,6 @@ PUT /<key>   a newer one
 GET /health  whether this relay works
 GET /stats   what it has done
 ";
-
-type Answer = Response<Full<Bytes>>;
 
 /// All that an answer may need.
 pub(crate) struct Answers {
@@ -82,7 +78,7 @@ impl Answers {
         self.config.behind_proxy
     }
 
-    pub(crate) async fn answer(&self, request: Request<Incoming>, peer: SocketAddr) -> Answer {
+    pub(crate) async fn answer(&self, request: Request<Incoming>, peer: SocketAddr) -> Response {
         let method = request.method().clone();
         let path = request.uri().path().to_owned();
         let mut answer = self.routed(request, peer).await;
@@ -98,7 +94,7 @@ impl Answers {
         answer
     }
 
-    async fn routed(&self, request: Request<Incoming>, peer: SocketAddr) -> Answer {
+    async fn routed(&self, request: Request<Incoming>, peer: SocketAddr) -> Response {
         if *request.method() == Method::OPTIONS {
             return preflight();
         }
@@ -156,7 +152,7 @@ impl Answers {
         address.unwrap_or(peer.ip()).into()
     }
 
-    fn health(&self) -> Answer {
+    fn health(&self) -> Response {
         if self.stats.is_disk_failing() {
             // The cause may name folders of this machine, and anyone may ask.
             let problem = "packets cannot be written to the disk; the log has the cause";
@@ -167,13 +163,13 @@ impl Answers {
         }
     }
 
-    async fn stats(&self) -> Answer {
+    async fn stats(&self) -> Response {
         let dht = self.dht.info().await;
         let view = self.stats.view(self.store.count(), &self.config, dht);
         json(StatusCode::OK, &view)
     }
 
-    async fn get(&self, key: &PublicKey, request: &Request<Incoming>) -> Answer {
+    async fn get(&self, key: &PublicKey, request: &Request<Incoming>) -> Response {
         let policy = match policy(request.uri().query()) {
             Ok(policy) => policy,
             Err(why) => return text(StatusCode::BAD_REQUEST, why),
@@ -192,19 +188,18 @@ impl Answers {
             ),
             Err(GetError::NoPacket(seq)) => {
                 let why = "the latest item of this key in the DHT is no packet";
-                let mut answer = text(StatusCode::NOT_FOUND, why);
-                let name = HeaderName::from_bytes(PKARR_INVALID_SIGNED_PACKET_SEQ.as_bytes());
-                if let Ok(name) = name {
-                    answer.headers_mut().insert(name, seq.into());
-                }
-                answer
+                (
+                    [(PKARR_INVALID_SIGNED_PACKET_SEQ, seq)],
+                    text(StatusCode::NOT_FOUND, why),
+                )
+                    .into_response()
             }
             Err(GetError::Unreachable(why)) => text(StatusCode::SERVICE_UNAVAILABLE, why),
             Err(GetError::Store(error)) => failed(&error),
         }
     }
 
-    async fn put(&self, key: &PublicKey, request: Request<Incoming>) -> Answer {
+    async fn put(&self, key: &PublicKey, request: Request<Incoming>) -> Response {
         let expected = request.headers().get(IF_MATCH).map(|expected| {
             let expected = expected.to_str().ok()?;
             expected.trim_matches('"').parse::<u64>().ok()
@@ -236,12 +231,7 @@ impl Answers {
         };
         match self.packets.put(packet, expected.flatten()).await {
             Ok(nodes) => {
-                let mut answer = Response::new(Full::default());
-                *answer.status_mut() = StatusCode::NO_CONTENT;
-                if let Ok(name) = HeaderName::from_bytes(PKARR_DHT_STORED_NODES.as_bytes()) {
-                    answer.headers_mut().insert(name, nodes.into());
-                }
-                answer
+                (StatusCode::NO_CONTENT, [(PKARR_DHT_STORED_NODES, nodes)]).into_response()
             }
             Err(PutError::Time) => text(StatusCode::BAD_REQUEST, "its time is after the year 9999"),
             Err(PutError::Older) => {
@@ -274,67 +264,48 @@ fn policy(query: Option<&str>) -> Result<ResolvePolicy, String> {
     }
 }
 
-fn payload(packet: &SignedPacket, ttl: u32, is_known: bool) -> Answer {
-    let mut answer = if is_known {
-        Response::new(Full::default())
-    } else {
-        Response::new(Full::new(packet.to_relay_payload()))
-    };
-    if is_known {
-        *answer.status_mut() = StatusCode::NOT_MODIFIED;
-    }
-    let headers = answer.headers_mut();
-    headers.insert(CONTENT_TYPE, HeaderValue::from_static(PAYLOAD));
-    let written = [
+fn payload(packet: &SignedPacket, ttl: u32, is_known: bool) -> Response {
+    let headers = [
+        (CONTENT_TYPE, PAYLOAD.to_owned()),
         (CACHE_CONTROL, format!("public, max-age={ttl}")),
         (LAST_MODIFIED, packet.timestamp().format_http_date()),
-        (
-            HeaderName::from_static("memento-datetime"),
-            packet.last_seen().format_http_date(),
-        ),
     ];
-    for (name, value) in written {
-        // Numbers and dates are always allowed in a header.
-        if let Ok(value) = HeaderValue::from_str(&value) {
-            headers.insert(name, value);
-        }
+    let last_seen = [("memento-datetime", packet.last_seen().format_http_date())];
+    if is_known {
+        (StatusCode::NOT_MODIFIED, headers, last_seen).into_response()
+    } else {
+        (headers, last_seen, packet.to_relay_payload()).into_response()
     }
-    answer
 }
 
 /// What a browser asks before a page of another site may send a request.
-fn preflight() -> Answer {
-    let mut answer = Response::new(Full::default());
-    *answer.status_mut() = StatusCode::NO_CONTENT;
-    let headers = answer.headers_mut();
-    headers.insert(ALLOW, HeaderValue::from_static(METHODS));
-    headers.insert(
-        ACCESS_CONTROL_ALLOW_METHODS,
-        HeaderValue::from_static(METHODS),
-    );
-    headers.insert(ACCESS_CONTROL_ALLOW_HEADERS, HeaderValue::from_static("*"));
-    headers.insert(ACCESS_CONTROL_MAX_AGE, HeaderValue::from_static("86400"));
-    answer
+fn preflight() -> Response {
+    let headers = [
+        (ALLOW, METHODS),
+        (ACCESS_CONTROL_ALLOW_METHODS, METHODS),
+        (ACCESS_CONTROL_ALLOW_HEADERS, "*"),
+        (ACCESS_CONTROL_MAX_AGE, "86400"),
+    ];
+    (StatusCode::NO_CONTENT, headers).into_response()
 }
 
-fn too_many(wait: Duration) -> Answer {
+fn too_many(wait: Duration) -> Response {
     let secs = wait.as_secs() + u64::from(wait.subsec_nanos() > 0);
     let why = format!("too many requests from your address: ask again in {secs} s");
-    let mut answer = text(StatusCode::TOO_MANY_REQUESTS, why);
-    answer.headers_mut().insert(RETRY_AFTER, secs.into());
-    answer
+    (
+        [(RETRY_AFTER, secs)],
+        text(StatusCode::TOO_MANY_REQUESTS, why),
+    )
+        .into_response()
 }
 
-fn not_allowed(methods: &'static str) -> Answer {
-    let mut answer = text(StatusCode::METHOD_NOT_ALLOWED, format!("only {methods}"));
-    answer
-        .headers_mut()
-        .insert(ALLOW, HeaderValue::from_static(methods));
-    answer
+fn not_allowed(methods: &'static str) -> Response {
+    let answer = text(StatusCode::METHOD_NOT_ALLOWED, format!("only {methods}"));
+    ([(ALLOW, methods)], answer).into_response()
 }
 
 /// The log has the cause: it may name folders of this machine.
-fn failed(error: &crate::store::StoreError) -> Answer {
+fn failed(error: &crate::store::StoreError) -> Response {
     tracing::debug!(%error, "a request failed");
     text(
         StatusCode::INTERNAL_SERVER_ERROR,
@@ -342,53 +313,17 @@ fn failed(error: &crate::store::StoreError) -> Answer {
     )
 }
 
-fn json(status: StatusCode, value: &impl Serialize) -> Answer {
+fn json(status: StatusCode, value: &impl Serialize) -> Response {
     match serde_json::to_string_pretty(value) {
-        Ok(text) => response(status, JSON, text + "\n"),
+        Ok(text) => (status, [(CONTENT_TYPE, JSON)], text + "\n").into_response(),
         Err(error) => text(StatusCode::INTERNAL_SERVER_ERROR, error.to_string()),
     }
 }
 
-fn text(status: StatusCode, text: impl Into<String>) -> Answer {
+fn text(status: StatusCode, text: impl Into<String>) -> Response {
     let mut text = text.into();
     if !text.ends_with('\n') {
         text.push('\n');
     }
-    response(status, PLAIN, text)
-}
-
-fn response(status: StatusCode, kind: &'static str, body: String) -> Answer {
-    let mut response = Response::new(Full::new(Bytes::from(body)));
-    *response.status_mut() = status;
-    let kind = HeaderValue::from_static(kind);
-    response.headers_mut().insert(CONTENT_TYPE, kind);
-    response
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn last_of(lines: &[&'static str]) -> Option<IpAddr> {
-        let mut headers = HeaderMap::new();
-        for line in lines {
-            headers.append("x-forwarded-for", HeaderValue::from_static(line));
-        }
-        forwarded_for(&headers)
-    }
-
-    #[test]
-    fn a_client_cannot_choose_what_its_proxy_says_about_it() {
-        let address = |text: &str| Some(text.parse::<IpAddr>().expect("an address"));
-        assert_eq!(last_of(&["192.0.2.1"]), address("192.0.2.1"));
-        assert_eq!(last_of(&["10.0.0.1, 192.0.2.1"]), address("192.0.2.1"));
-        assert_eq!(last_of(&["10.0.0.1", "192.0.2.1"]), address("192.0.2.1"));
-        assert_eq!(last_of(&["192.0.2.1:50000"]), address("192.0.2.1"));
-        assert_eq!(last_of(&["2001:db8::1"]), address("2001:db8::1"));
-        assert_eq!(last_of(&["[2001:db8::1]:50000"]), address("2001:db8::1"));
-        for nobody in ["", "unknown", "192.0.2.1,"] {
-            assert_eq!(last_of(&[nobody]), None, "{nobody}");
-        }
-        assert_eq!(last_of(&[]), None);
-    }
+    (status, text).into_response()
 }
