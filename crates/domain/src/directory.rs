@@ -5,7 +5,7 @@
 //! nonce or talk to the DHT. The adapter does, and puts each record with the time in milliseconds
 //! as its sequence number.
 
-use std::{cmp::Reverse, collections::BTreeMap, fmt};
+use std::{cmp::Reverse, collections::BTreeMap};
 
 use chacha20poly1305::{KeyInit as _, XChaCha20Poly1305, XNonce, aead::Aead as _};
 use serde::{Deserialize, Serialize};
@@ -96,15 +96,11 @@ fn window(now: UnixMs) -> u64 {
 }
 
 /// The keys that sign and seal the records of one slot. They derive from the topic's directory key.
+#[derive(derive_more::Debug)]
+#[debug("SlotKeys(..)")]
 pub struct SlotKeys {
     signing_seed: [u8; 32],
     sealing_key: [u8; 32],
-}
-
-impl fmt::Debug for SlotKeys {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("SlotKeys(..)")
-    }
 }
 
 impl SlotKeys {

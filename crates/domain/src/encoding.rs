@@ -40,17 +40,13 @@ pub fn lossy_text_of(bytes: &[u8]) -> String {
 }
 
 /// Decodes as [`text_of`] does, piece by piece, for input that is used before it ends.
+#[derive(derive_more::Debug)]
+#[debug("Decoder(..)")]
 pub struct Decoder(encoding_rs::Decoder);
 
 impl Default for Decoder {
     fn default() -> Self {
         Self(UTF_8.new_decoder())
-    }
-}
-
-impl std::fmt::Debug for Decoder {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Decoder(..)")
     }
 }
 

@@ -12,7 +12,8 @@ use crate::{limits::PEER_ADDRESSES_MAX, text_form::serde_as_text_or_bytes};
 
 /// An endpoint's public key (ed25519), which is its identity in QUIC. It is neither the author
 /// of posts nor the device: those are different keys.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(derive_more::Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[debug("PeerId({})", self.short())]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(type = "string"))]
 pub struct PeerId(pub [u8; 32]);
 
@@ -28,12 +29,6 @@ impl PeerId {
 impl fmt::Display for PeerId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&hex::encode(self.0))
-    }
-}
-
-impl fmt::Debug for PeerId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "PeerId({})", self.short())
     }
 }
 

@@ -6,7 +6,6 @@
 
 use std::{
     collections::HashMap,
-    fmt,
     sync::{Arc, Mutex, PoisonError},
 };
 
@@ -19,6 +18,8 @@ const PRUNE_ABOVE: usize = 256;
 type Slots<T> = HashMap<EndpointAddr, Arc<tokio::sync::Mutex<T>>>;
 
 /// The values. Cheap to clone.
+#[derive(derive_more::Debug)]
+#[debug("ByAddress(..)")]
 pub(crate) struct ByAddress<T>(Arc<Mutex<Slots<T>>>);
 
 impl<T> ByAddress<T> {
@@ -30,12 +31,6 @@ impl<T> ByAddress<T> {
 impl<T> Clone for ByAddress<T> {
     fn clone(&self) -> Self {
         Self(self.0.clone())
-    }
-}
-
-impl<T> fmt::Debug for ByAddress<T> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("ByAddress(..)")
     }
 }
 

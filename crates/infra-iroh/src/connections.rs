@@ -7,7 +7,6 @@
 
 use std::{
     collections::HashMap,
-    fmt,
     net::IpAddr,
     sync::{Arc, Mutex, MutexGuard},
     time::{Duration, Instant},
@@ -70,13 +69,9 @@ fn traffic_of(stats: &ConnectionStats) -> TrafficView {
 }
 
 /// Comes with the last figures of a connection, also after the connection is gone.
+#[derive(derive_more::Debug)]
+#[debug("LastStats(..)")]
 struct LastStats(BoxFuture<'static, Option<Closed>>);
-
-impl fmt::Debug for LastStats {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("LastStats(..)")
-    }
-}
 
 #[derive(Debug)]
 struct Entry {

@@ -4,25 +4,18 @@
 //! Owns what was seen of the other one. Must never take what this process says for somebody else's
 //! word: multicast comes back to who sent it, and the DHT keeps what an endpoint published.
 
-use std::fmt;
-
 use kukuri_domain::{PeerAddress, UnixMs};
 use kukuri_ports::OtherCopy;
 use tokio::sync::watch;
 
 /// What is known of another process with the same endpoint id. Cheap to clone; all clones know the same.
-#[derive(Clone)]
+#[derive(derive_more::Debug, Clone)]
+#[debug("Copies(..)")]
 pub struct Copies(watch::Sender<Option<OtherCopy>>);
 
 impl Default for Copies {
     fn default() -> Self {
         Self(watch::Sender::new(None))
-    }
-}
-
-impl fmt::Debug for Copies {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Copies(..)")
     }
 }
 

@@ -12,7 +12,7 @@ mod for_iroh;
 mod tests;
 
 use std::{
-    fmt, io,
+    io,
     net::{IpAddr, SocketAddr, ToSocketAddrs as _},
     num::NonZeroUsize,
     sync::{Arc, LazyLock, Mutex, MutexGuard, PoisonError, Weak},
@@ -61,7 +61,8 @@ type Answer = Result<Vec<IpAddr>, String>;
 type Lookup = dyn Fn(&str) -> io::Result<Vec<IpAddr>> + Send + Sync;
 
 /// A cache in front of a blocking look-up. Cheap to clone.
-#[derive(Clone)]
+#[derive(derive_more::Debug, Clone)]
+#[debug("Resolver(..)")]
 pub(crate) struct Resolver {
     lookup: Arc<Lookup>,
     threads: Arc<Semaphore>,
@@ -227,11 +228,5 @@ impl Resolver {
 
     fn lock(&self) -> MutexGuard<'_, LruCache<String, Entry>> {
         self.names.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
-
-impl fmt::Debug for Resolver {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Resolver").finish_non_exhaustive()
     }
 }

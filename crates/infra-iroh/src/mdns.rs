@@ -42,7 +42,8 @@ pub use source::MdnsSource;
 use table::LanTable;
 
 /// The LAN side of one network: iroh's address lookup, with tags. Cheap to clone.
-#[derive(Clone)]
+#[derive(derive_more::Debug, Clone)]
+#[debug("Mdns({:?}, ..)", self.0.local)]
 pub(crate) struct Mdns(Arc<Inner>);
 
 struct Inner {
@@ -62,14 +63,6 @@ struct Inner {
 pub(crate) struct Learnt {
     pub(crate) known: KnownAddresses,
     pub(crate) copies: Copies,
-}
-
-impl std::fmt::Debug for Mdns {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Mdns")
-            .field("local", &self.0.local)
-            .finish_non_exhaustive()
-    }
 }
 
 impl Mdns {

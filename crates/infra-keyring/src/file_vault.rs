@@ -29,21 +29,14 @@ pub struct FileVault {
     vault: Arc<Vault>,
 }
 
+#[derive(derive_more::Debug)]
+#[debug("Vault {{ path: {path:?}, source: {source:?}, .. }}")]
 struct Vault {
     path: PathBuf,
     source: PassphraseSource,
     cost: KdfCost,
     /// The key of the file as it was last opened. Locking it also lets one call in at a time.
     unlocked: Mutex<Option<PassphraseKey>>,
-}
-
-impl std::fmt::Debug for Vault {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Vault")
-            .field("path", &self.path)
-            .field("source", &self.source)
-            .finish_non_exhaustive()
-    }
 }
 
 impl FileVault {

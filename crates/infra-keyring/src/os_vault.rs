@@ -16,7 +16,6 @@ mod platform;
 
 use std::{
     cell::Cell,
-    fmt,
     sync::{
         Arc,
         atomic::{AtomicBool, Ordering},
@@ -46,6 +45,8 @@ const SIGN_OF_LIFE: Duration = Duration::from_secs(2);
 static TURN: tokio::sync::Mutex<()> = tokio::sync::Mutex::const_new(());
 
 /// The vault in the operating system's keyring.
+#[derive(derive_more::Debug)]
+#[debug("OsVault({:?}, ..)", self.shared.vault_id)]
 pub struct OsVault {
     shared: Arc<Shared>,
     limit: Duration,
@@ -57,14 +58,6 @@ struct Shared {
     vault_id: String,
     label: String,
     keyring: Keyring,
-}
-
-impl fmt::Debug for OsVault {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("OsVault")
-            .field("vault_id", &self.shared.vault_id)
-            .finish_non_exhaustive()
-    }
 }
 
 impl OsVault {

@@ -30,7 +30,8 @@ const FILE_LINE_BYTES_MAX: u64 = 4_096;
 const OTHERS_WRITE_BITS: u32 = 0o022;
 
 /// A passphrase with at least one byte. It is wiped on drop and never shown.
-#[derive(Clone)]
+#[derive(derive_more::Debug, Clone)]
+#[debug("Passphrase(..)")]
 pub struct Passphrase {
     /// What seals: of a text its plain form, without a byte-order mark and in Unicode NFC.
     plain: Zeroizing<Vec<u8>>,
@@ -159,12 +160,6 @@ fn written(bytes: usize, chars: impl Iterator<Item = char>) -> Zeroizing<Vec<u8>
     let mut text = String::with_capacity(4 * bytes + MARK.len_utf8());
     text.extend(chars);
     Zeroizing::new(text.into_bytes())
-}
-
-impl fmt::Debug for Passphrase {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Passphrase(..)")
-    }
 }
 
 /// What a prompt asks for.

@@ -1,6 +1,6 @@
 //! The vault of secrets, and the identity whose key never leaves it.
 
-use std::{fmt, sync::Arc};
+use std::sync::Arc;
 
 use async_trait::async_trait;
 use kukuri_domain::{AuthorId, SignedEvent, event::Draft, mailbox::Tweak};
@@ -11,7 +11,8 @@ use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
 use super::Source;
 
 /// 32 secret bytes. They are wiped on drop and never shown.
-#[derive(Clone, PartialEq, Eq, Zeroize, ZeroizeOnDrop)]
+#[derive(derive_more::Debug, Clone, PartialEq, Eq, Zeroize, ZeroizeOnDrop)]
+#[debug("SecretBytes(..)")]
 pub struct SecretBytes([u8; 32]);
 
 impl SecretBytes {
@@ -23,12 +24,6 @@ impl SecretBytes {
     /// The bytes. The caller must not log, print or store them in the clear.
     pub fn expose(&self) -> &[u8; 32] {
         &self.0
-    }
-}
-
-impl fmt::Debug for SecretBytes {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("SecretBytes(..)")
     }
 }
 

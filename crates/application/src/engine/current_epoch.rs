@@ -13,14 +13,9 @@ use kukuri_domain::{EventId, roster::EpochKeys};
 use crate::{engine::lock, ports::NetworkError};
 
 /// The epoch in which a topic sends. Clones share it.
-#[derive(Clone, Default)]
+#[derive(derive_more::Debug, Clone, Default)]
+#[debug("Current(..)")]
 pub(super) struct Current(Arc<Mutex<State>>);
-
-impl std::fmt::Debug for Current {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Current(..)")
-    }
-}
 
 #[derive(Default)]
 struct State {

@@ -3,7 +3,7 @@
 //! A browser is only a screen of the node, and has no keys. It reaches the node on a local port, or *from anywhere*
 //! through a tunnel over a relay. In that case it loads the page from a static host, the *host of the app*.
 
-use std::{fmt, net::SocketAddr};
+use std::net::SocketAddr;
 
 use kukuri_domain::{EventId, TopicId, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
@@ -29,7 +29,8 @@ pub enum WebReach {
 }
 
 /// A code that signs in one browser. It is a secret.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(derive_more::Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[debug("BrowserOffer({}, ..)", self.id)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct BrowserOffer {
     /// Its number, for the requests `web.offer` and `web.answer`.
@@ -57,12 +58,6 @@ pub struct BrowserOffer {
     /// Why it does not work from anywhere, although that was asked for and `web.app_url` is set.
     #[serde(default)]
     pub why_not_anywhere: Option<Words>,
-}
-
-impl fmt::Debug for BrowserOffer {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "BrowserOffer({}, ..)", self.id)
-    }
 }
 
 /// The state of a sign-in code.
@@ -184,7 +179,8 @@ pub struct BrowserNotice {
 }
 
 /// A browser's subscription to notifications (RFC 8030).
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(derive_more::Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[debug("PushForm(..)")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct PushForm {
     /// The address at its push service.
@@ -200,12 +196,6 @@ pub struct PushForm {
     /// Whether a later push message can replace or close a notification. Safari cannot, and shows each as a new one.
     #[serde(default)]
     pub can_withdraw: bool,
-}
-
-impl fmt::Debug for PushForm {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("PushForm(..)")
-    }
 }
 
 /// The answer of a push service to a message.

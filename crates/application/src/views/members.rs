@@ -259,7 +259,8 @@ pub struct InviteView {
 }
 
 /// A ticket that was made just now. It is a secret.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(derive_more::Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[debug("TicketView({}, ..)", self.id)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct TicketView {
     /// The text to hand over.
@@ -278,12 +279,6 @@ pub struct TicketView {
     /// can. It is set for an invite that expires.
     #[serde(default)]
     pub has_meeting_place: bool,
-}
-
-impl std::fmt::Debug for TicketView {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "TicketView({}, ..)", self.id)
-    }
 }
 
 /// The removal of a person who has not joined again since.

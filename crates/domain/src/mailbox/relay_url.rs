@@ -17,7 +17,10 @@ const SECURE: &str = "wss://";
 const PLAIN: &str = "ws://";
 
 /// The URL of a Nostr relay. Its path may be a secret, so `Debug` shows only the host.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    derive_more::Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
+)]
+#[debug("RelayUrl({})", self.host())]
 #[serde(try_from = "String", into = "String")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(type = "string"))]
 pub struct RelayUrl(String);
@@ -119,12 +122,6 @@ impl From<RelayUrl> for String {
 impl fmt::Display for RelayUrl {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)
-    }
-}
-
-impl fmt::Debug for RelayUrl {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "RelayUrl({})", self.host())
     }
 }
 

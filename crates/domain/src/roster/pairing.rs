@@ -30,7 +30,8 @@ const ACCOUNT_PROOF: &str = "kukuri v1 pairing account proof";
 const WORDS_SALT: &[u8; 16] = b"kukuri v1 paired";
 
 /// An invitation to a device of the same person.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(derive_more::Debug, Clone, PartialEq, Eq)]
+#[debug("PairingTicket {{ provider: {provider:?}, until: {until:?}, .. }}")]
 pub struct PairingTicket {
     /// Proves that a device has the ticket.
     pub secret: Zeroizing<[u8; 32]>,
@@ -52,15 +53,6 @@ struct Body {
 impl Drop for Body {
     fn drop(&mut self) {
         self.secret.zeroize();
-    }
-}
-
-impl std::fmt::Debug for PairingTicket {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("PairingTicket")
-            .field("provider", &self.provider)
-            .field("until", &self.until)
-            .finish_non_exhaustive()
     }
 }
 

@@ -20,7 +20,8 @@ const WIDE_HASH: char = '＃';
 ///
 /// Names that were joined before the last two rules are in their [earlier form](Self::kept): the
 /// topic's keys derive from it.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(derive_more::Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[debug("#{}", self.0)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(type = "string"))]
 pub struct TopicName(String);
 
@@ -206,12 +207,6 @@ impl<'de> Deserialize<'de> for TopicName {
 impl fmt::Display for TopicName {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)
-    }
-}
-
-impl fmt::Debug for TopicName {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "#{}", self.0)
     }
 }
 

@@ -3,15 +3,8 @@
 //! Owns the type alone. It must never stand in a database or in what people see: in a private topic
 //! it changes with each epoch, and the [`super::TopicId`] stays.
 
-use std::fmt;
-
 /// Identifies a topic on the network: the gossip topic and the tracker's topic hash. In a public
 /// topic it has the same bytes as the [`super::TopicId`].
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(derive_more::Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[debug("SwarmId({})", hex::encode(&self.0[..4]))]
 pub struct SwarmId(pub [u8; 32]);
-
-impl fmt::Debug for SwarmId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "SwarmId({})", hex::encode(&self.0[..4]))
-    }
-}

@@ -101,7 +101,8 @@ pub enum Holding {
 }
 
 /// The bytes of a piece. Serde would handle those of a plain `Vec` one by one.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(derive_more::Debug, Clone, PartialEq, Eq)]
+#[debug("({} bytes)", self.0.len())]
 pub struct PieceBytes(pub Vec<u8>);
 
 impl FileFrame {
@@ -150,12 +151,6 @@ impl FileFrame {
             Self::Piece(bytes) => (1..=PIECE_BYTES).contains(&bytes.0.len()),
             Self::Refuse(_) | Self::Done => true,
         }
-    }
-}
-
-impl fmt::Debug for PieceBytes {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "({} bytes)", self.0.len())
     }
 }
 

@@ -48,7 +48,8 @@ pub enum PairFrame {
 }
 
 /// What a new device of a person needs.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(derive_more::Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[debug("PairingReply(..)")]
 pub struct PairingReply {
     /// Secret key of the author.
     pub identity: [u8; 32],
@@ -63,12 +64,6 @@ pub struct PairingReply {
 impl Drop for PairingReply {
     fn drop(&mut self) {
         self.identity.zeroize();
-    }
-}
-
-impl std::fmt::Debug for PairingReply {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("PairingReply(..)")
     }
 }
 

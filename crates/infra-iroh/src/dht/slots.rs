@@ -6,8 +6,6 @@
 //! It must never do I/O, read a clock or panic on what a stranger wrote: [`decode_record`] is a
 //! pure function of bytes and keys.
 
-use std::fmt;
-
 use distributed_topic_tracker::{
     EncryptedRecord, GossipRecordContent, MAX_MESSAGE_HASHES, MAX_RECORD_PEERS, Record,
     RotationHandle, TopicId, encryption_keypair, salt, signing_keypair,
@@ -54,20 +52,14 @@ pub struct SlotRecord {
 }
 
 /// The keys of one topic's slot in one minute.
+#[derive(derive_more::Debug)]
+#[debug("SlotKeys {{ unix_minute: {unix_minute}, .. }}")]
 pub struct SlotKeys {
     topic: TopicId,
     unix_minute: u64,
     signing: SigningKey,
     salt: [u8; 32],
     encryption: SigningKey,
-}
-
-impl fmt::Debug for SlotKeys {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("SlotKeys")
-            .field("unix_minute", &self.unix_minute)
-            .finish_non_exhaustive()
-    }
 }
 
 impl SlotKeys {

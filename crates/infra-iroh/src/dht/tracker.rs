@@ -338,13 +338,9 @@ impl SlotTracker {
 
 /// The verified records of one slot, each publisher once; our own shows that it can be read. An
 /// error is the last item: no node answered.
+#[derive(derive_more::Debug)]
+#[debug("SlotRecords")]
 pub struct SlotRecords(Pin<Box<dyn Stream<Item = Result<SlotRecord, DhtError>> + Send>>);
-
-impl std::fmt::Debug for SlotRecords {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("SlotRecords")
-    }
-}
 
 impl Stream for SlotRecords {
     type Item = Result<SlotRecord, DhtError>;

@@ -3,7 +3,7 @@
 //! Owns the check of the accepter's proof, and the receive windows. Must never hold a connection by
 //! itself: `kept` does.
 
-use std::{fmt, sync::Arc};
+use std::sync::Arc;
 
 use iroh::{
     EndpointAddr,
@@ -45,17 +45,13 @@ pub(crate) fn transport_config() -> QuicTransportConfig {
 }
 
 /// The opening side.
+#[derive(derive_more::Debug)]
+#[debug("FilesClient(..)")]
 pub(crate) struct FilesClient {
     pub(crate) handshake: Handshake,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) kept: KeptConnections,
     pub(crate) tasks: Tasks,
-}
-
-impl fmt::Debug for FilesClient {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("FilesClient").finish_non_exhaustive()
-    }
 }
 
 /// How a handshake ended that got an answer.

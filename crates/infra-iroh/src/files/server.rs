@@ -4,7 +4,6 @@
 //! connection that carries no stream, and never let strangers keep a neighbour out.
 
 use std::{
-    fmt,
     sync::{Arc, Mutex, MutexGuard, PoisonError},
     time::Duration,
 };
@@ -52,7 +51,8 @@ const IDLE_TIMEOUT: Duration = kept::IDLE_TIMEOUT.saturating_mul(2);
 const IDLE: VarInt = VarInt::from_u32(0);
 
 /// The accepting side. Cheap to clone.
-#[derive(Clone)]
+#[derive(derive_more::Debug, Clone)]
+#[debug("FilesServer(..)")]
 pub(crate) struct FilesServer(Arc<Inner>);
 
 struct Inner {
@@ -63,12 +63,6 @@ struct Inner {
     shares: Shares,
     connections: Semaphore,
     accepted: Mutex<Option<mpsc::Sender<AcceptedFileStream>>>,
-}
-
-impl fmt::Debug for FilesServer {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("FilesServer").finish_non_exhaustive()
-    }
 }
 
 /// How a handshake ended that got an answer.

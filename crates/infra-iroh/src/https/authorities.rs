@@ -4,7 +4,7 @@
 //! skip a bad certificate in the user's file, which would look like a relay that is down.
 
 use std::{
-    fmt, fs,
+    fs,
     io::{self, Read as _},
     path::Path,
 };
@@ -21,7 +21,8 @@ use tracing::debug;
 const FILE_BYTES_MAX: u64 = 4 << 20;
 
 /// Root certificates.
-#[derive(Clone, Default, PartialEq, Eq)]
+#[derive(derive_more::Debug, Clone, Default, PartialEq, Eq)]
+#[debug("CertificateAuthorities({})", self.0.len())]
 pub struct CertificateAuthorities(Vec<CertificateDer<'static>>);
 
 /// Why a file of certificates cannot be used.
@@ -87,12 +88,6 @@ impl CertificateAuthorities {
 
     pub(super) fn certificates(&self) -> Vec<CertificateDer<'static>> {
         self.0.clone()
-    }
-}
-
-impl fmt::Debug for CertificateAuthorities {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "CertificateAuthorities({})", self.0.len())
     }
 }
 

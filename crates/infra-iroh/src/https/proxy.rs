@@ -15,7 +15,8 @@ const FOR_HTTP: [&str; 4] = ["http_proxy", "HTTP_PROXY", "all_proxy", "ALL_PROXY
 const EXCEPTIONS: [&str; 2] = ["no_proxy", "NO_PROXY"];
 
 /// A proxy that tunnels by `CONNECT`. It prints as `host:port`.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(derive_more::Debug, Clone, PartialEq, Eq)]
+#[debug("Proxy({})", self)]
 pub struct Proxy(Url);
 
 /// A variable names no proxy that a node can use. The value may hold a password, and is left out.
@@ -114,12 +115,6 @@ impl fmt::Display for Proxy {
         let host = self.0.host_str().unwrap_or_default();
         let port = self.0.port_or_known_default().unwrap_or_default();
         write!(f, "{host}:{port}")
-    }
-}
-
-impl fmt::Debug for Proxy {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Proxy({self})")
     }
 }
 

@@ -31,6 +31,8 @@ use crate::{
 #[derive(Debug, Clone)]
 pub(crate) struct SyncServer(Arc<Inner>);
 
+#[derive(derive_more::Debug)]
+#[debug("SyncServer({handshake:?}, ..)")]
 struct Inner {
     handshake: Handshake,
     clock: Arc<dyn Clock>,
@@ -38,14 +40,6 @@ struct Inner {
     topics: Topics,
     shares: Shares,
     meter: Arc<SyncMeter>,
-}
-
-impl std::fmt::Debug for Inner {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("SyncServer")
-            .field("handshake", &self.handshake)
-            .finish_non_exhaustive()
-    }
 }
 
 impl SyncServer {

@@ -5,7 +5,6 @@
 
 use std::{
     collections::HashMap,
-    fmt,
     sync::{
         Arc, Mutex, MutexGuard, PoisonError,
         atomic::{AtomicBool, AtomicU64, Ordering},
@@ -287,6 +286,8 @@ impl Subscriber {
 }
 
 /// A subscription, which ends when this is dropped.
+#[derive(derive_more::Debug)]
+#[debug("Subscription({})", self.id)]
 struct Subscription {
     receiver: mpsc::Receiver<NodeEvent>,
     /// Set when the reader had to drop an event.
@@ -302,12 +303,6 @@ impl RemoteEvents for Subscription {
             return Some(NodeEvent::without_topic(TopicEvent::Resync));
         }
         self.receiver.recv().await
-    }
-}
-
-impl fmt::Debug for Subscription {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Subscription({})", self.id)
     }
 }
 
