@@ -1,8 +1,10 @@
 // A menu where the pointer was pressed, or at what the keyboard has chosen; inside of the window.
-import { useLayoutEffect, useRef } from "react";
+import { useLayoutEffect } from "react";
 import { createPortal } from "react-dom";
+import { autoUpdate, shift, useFloating } from "@floating-ui/react-dom";
 import { useHasSheets } from "../stores/app/device";
 import { Menu, MenuItems, type MenuEntry } from "./Menu";
+import { IN_WINDOW } from "./Popover";
 import { Sheet } from "./Sheet";
 
 /** A place in the window, and the part of it that the menu belongs to. */
@@ -16,8 +18,6 @@ export function pointOf(event: React.MouseEvent): Point {
   return { x: box.left + 48, y: box.top + 24, area };
 }
 
-const EDGE_PX = 8;
-
 type ContextMenuProps = {
   at: Point;
   label: string;
@@ -26,26 +26,18 @@ type ContextMenuProps = {
 };
 
 export function ContextMenu({ at, label, items, onClose }: ContextMenuProps) {
-  const frame = useRef<HTMLDivElement>(null);
+  const {
+    refs: { setFloating, setReference },
+    floatingStyles,
+  } = useFloating({
+    strategy: "fixed",
+    placement: "bottom-start",
+    middleware: [shift(IN_WINDOW)],
+    whileElementsMounted: autoUpdate,
+  });
   useLayoutEffect(() => {
-    const box = frame.current;
-    const menu = box?.firstElementChild;
-    if (box == null || menu == null) return;
-    const place = () => {
-      const { width, height } = menu.getBoundingClientRect();
-      const x = Math.min(at.x, window.innerWidth - width - EDGE_PX);
-      const y = Math.min(at.y, window.innerHeight - height - EDGE_PX);
-      box.style.left = `${String(Math.max(EDGE_PX, x))}px`;
-      box.style.top = `${String(Math.max(EDGE_PX, y))}px`;
-    };
-    place();
-    // The items of a second level take another room.
-    const observer = new ResizeObserver(place);
-    observer.observe(menu);
-    return () => {
-      observer.disconnect();
-    };
-  }, [at]);
+    setReference({ getBoundingClientRect: () => new DOMRect(at.x, at.y) });
+  }, [at, setReference]);
   if (useHasSheets()) {
     // A sheet stands far from what was pressed, and so names it.
     return (
@@ -56,7 +48,7 @@ export function ContextMenu({ at, label, items, onClose }: ContextMenuProps) {
     );
   }
   return createPortal(
-    <div ref={frame} className="menu-frame">
+    <div ref={setFloating} className="menu-frame" style={floatingStyles}>
       <Menu label={label} items={items} onClose={onClose} />
     </div>,
     at.area,

@@ -1,19 +1,15 @@
 // A box that floats at an element, outside of whatever scrolls or clips there, and inside the window.
-import {
-  useEffect,
-  useLayoutEffect,
-  useRef,
-  type KeyboardEvent,
-  type MouseEvent,
-  type ReactNode,
-} from "react";
+import { useEffect, useRef, type KeyboardEvent, type MouseEvent, type ReactNode } from "react";
 import { createPortal } from "react-dom";
+import { autoUpdate, flip, offset, shift, useFloating } from "@floating-ui/react-dom";
 import { useHasSheets } from "../stores/app/device";
 import { borrowFocus, isComposing, moveFocus, trapTab } from "./focus";
 import { Sheet } from "./Sheet";
 
 const GAP_PX = 6;
-const EDGE_PX = 8;
+
+/** Keeps a box this far from the edges of the window. Nothing else clips it. */
+export const IN_WINDOW = { boundary: [], padding: 8, crossAxis: true };
 
 type FloatingProps = {
   anchor: Element;
@@ -25,35 +21,24 @@ type FloatingProps = {
 
 /** Stands above the anchor, or below it if only there is room. */
 export function Floating({ anchor, align, onClose, children }: FloatingProps) {
-  const frame = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => {
-    const box = frame.current;
-    if (box === null) return;
-    const reposition = () => {
-      const at = anchor.getBoundingClientRect();
-      const { width, height } = box.getBoundingClientRect();
-      const within = (wanted: number, room: number) =>
-        `${String(Math.max(EDGE_PX, Math.min(wanted, room - EDGE_PX)))}px`;
-      const above = at.top - GAP_PX - height;
-      const below = at.bottom + GAP_PX;
-      const isBelow = above < EDGE_PX && below + height <= window.innerHeight - EDGE_PX;
-      box.style.top = within(isBelow ? below : above, window.innerHeight - height);
-      // Without room above or below, it stands beside its button: a second press must not hit an item.
-      const shift = above < EDGE_PX && !isBelow && at.width > 0 ? at.width + GAP_PX : 0;
-      box.style.left = within(
-        align === "end" ? at.right - width - shift : at.left + shift,
-        window.innerWidth - width,
-      );
-    };
-    reposition();
-    const observer = new ResizeObserver(reposition);
-    observer.observe(box);
-    window.addEventListener("resize", reposition);
-    return () => {
-      observer.disconnect();
-      window.removeEventListener("resize", reposition);
-    };
-  }, [anchor, align]);
+  // Without room above or below, it stands beside its button: a second press must not hit an item.
+  const beside = align === "end" ? "left" : "right";
+  const {
+    refs: { setFloating },
+    floatingStyles,
+  } = useFloating({
+    elements: { reference: anchor },
+    strategy: "fixed",
+    placement: `top-${align}`,
+    middleware: [
+      offset(GAP_PX),
+      flip({ ...IN_WINDOW, crossAxis: false, fallbackPlacements: [`bottom-${align}`, beside] }),
+      shift(IN_WINDOW),
+    ],
+    // A transform would confine the backdrop to the box.
+    transform: false,
+    whileElementsMounted: autoUpdate,
+  });
   const dismiss = (event: MouseEvent) => {
     event.preventDefault();
     onClose();
@@ -61,7 +46,7 @@ export function Floating({ anchor, align, onClose, children }: FloatingProps) {
   // A sheet has its own place.
   if (useHasSheets()) return children;
   return createPortal(
-    <div ref={frame} className="menu-frame">
+    <div ref={setFloating} className="menu-frame" style={floatingStyles}>
       {/* Takes the press that closes the box, which must neither open it again nor move the focus. */}
       <div
         className="floating-backdrop"
