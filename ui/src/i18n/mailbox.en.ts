@@ -39,7 +39,7 @@ export const mailboxEn = {
   own: {
     open: "Add your own server",
     label: "Address of the server",
-    help: "A Nostr relay. kukuri tries it, and suggests it to the others.",
+    help: "A Nostr server. kukuri tries it, and suggests it to the others.",
     add: "Add",
   },
   proposal: {

@@ -38,7 +38,7 @@ export const mailboxJa: typeof mailboxEn = {
   own: {
     open: "自分のサーバーを追加",
     label: "サーバーのアドレス",
-    help: "Nostr リレーを指定します。使えるか試してから、ほかの人にも提案します。",
+    help: "Nostr のサーバーを指定します。使えるか試してから、ほかの人にも提案します。",
     add: "追加",
   },
   proposal: {

@@ -99,8 +99,8 @@ fn a_mailbox_is_off_at_first_and_wrong_input_leaves_it_so() {
     ok(&home, &["topic", "join", "lobby", "--public"]);
     ok(&home, &["note", "milk"]);
     for (line, code, part) in [
-        ("family https://one.example", 2, "wss://relay.example"),
-        ("family --drop a?b", 2, "wss://relay.example"),
+        ("family https://one.example", 2, "wss://server.example"),
+        ("family --drop a?b", 2, "wss://server.example"),
         ("family --on --undo", 2, "cannot be used with"),
         ("family one.example --accept", 2, "cannot be used with"),
         ("nowhere", 8, "not joined"),
@@ -154,7 +154,7 @@ fn slow_switching_a_mailbox_on_asks_before_it_contacts_a_server_and_can_be_stopp
 
     let mut terminal = Terminal::start(&mut home.kukuri(&args));
     terminal.wait_for(&server.host);
-    terminal.wait_for("untried on public relays");
+    terminal.wait_for("untried on public servers");
     terminal.wait_for("[y/N]");
     terminal.press("n\n");
     assert_eq!(terminal.end(), Some(9));

@@ -15,8 +15,8 @@ pub struct MailboxArgs {
     #[arg(help = shared::topic())]
     pub topic: String,
     #[arg(help = pick(
-        "Test these servers, use them, and suggest them to the members: wss://relay.example",
-        "これらのサーバーを試して使い、メンバーに提案する: wss://relay.example",
+        "Test these servers, use them, and suggest them to the members: wss://server.example",
+        "これらのサーバーを試して使い、メンバーに提案する: wss://server.example",
     ))]
     #[arg(value_name = "URL")]
     pub urls: Vec<String>,
@@ -75,12 +75,12 @@ pub struct MailboxArgs {
 
 pub(super) const MAILBOX_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "Messages wait for up to three weeks, encrypted, on servers (Nostr relays), so members need not be online\n\
+        "Messages wait for up to three weeks, encrypted, on Nostr servers, so members need not be online\n\
          together. The servers' owners cannot read them. They see your internet address, with whom you write,\n\
-         and when. Files do not go there. The mailbox is untried on public relays.",
-        "メッセージを暗号化したまま最長 3 週間サーバー（Nostr リレー）に預けるので、同時にオンラインになる\n\
+         and when. Files do not go there. The mailbox is untried on public servers.",
+        "メッセージを暗号化したまま最長 3 週間 Nostr のサーバーに預けるので、同時にオンラインになる\n\
          必要がなくなります。運営者は内容を読めませんが、IP アドレス、やり取りの相手、その時刻はわかります。\n\
-         ファイルは預けません。公開リレーでの動作はまだ確認されていません。",
+         ファイルは預けません。公開サーバーでの動作はまだ確認されていません。",
     ),
     Text(
         "Each device chooses for itself, and your direct messages with the members use the same servers. Without an option\n\

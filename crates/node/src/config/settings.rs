@@ -143,10 +143,10 @@ settings! {
 
     /// The table `mailbox`.
     pub struct MailboxSettings {
-        /// Nostr relays that kukuri tries, in this order, when you switch on a mailbox without naming any.
+        /// Nostr servers that kukuri tries, in this order, when you switch on a mailbox without naming any.
         #[key("mailbox.suggested", default = SUGGESTED_RELAYS, form = list(values::parse_relay).without_repeats())]
         pub suggested: Vec<RelayUrl>,
-        /// URLs of Nostr relays that a mailbox may use although they have a private address or lack TLS.
+        /// URLs of Nostr servers that a mailbox may use although they have a private address or lack TLS.
         #[key("mailbox.allow", default = [], form = list(values::parse_relay))]
         pub allow: Vec<RelayUrl>,
     }

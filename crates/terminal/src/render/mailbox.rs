@@ -118,10 +118,10 @@ pub fn suggestion(suggested: &[RelayUrl]) -> String {
     say!(
         "kukuri tries these servers in order, and keeps the mailbox on the first three that work: {servers}.\n\
          {warning}\n\
-         They are Nostr relays that other people run. The mailbox is untried on public relays.",
+         They are Nostr servers that other people run. The mailbox is untried on public servers.",
         "次のサーバーを順に試し、使えた最初の 3 台にメールボックスを置きます: {servers}\n\
          {warning}\n\
-         これらは第三者が運営する Nostr リレーです。公開リレーでの動作はまだ確認されていません。",
+         これらは第三者が運営する Nostr のサーバーです。公開サーバーでの動作はまだ確認されていません。",
         servers = hosts(suggested),
         warning = warning()
     )

@@ -16,8 +16,8 @@ problems! {
             "your notes and your devices' own topic cannot have a mailbox",
             "自分用のメモとデバイス間の同期には、メールボックスを使えません";
         InvalidRelayUrl => Usage,
-            "this is not the address of a mailbox server, such as wss://relay.example",
-            "メールボックスのサーバーのアドレスではありません。wss://relay.example の形で指定してください";
+            "this is not the address of a mailbox server, such as wss://server.example",
+            "メールボックスのサーバーのアドレスではありません。wss://server.example の形で指定してください";
         RelayUnfit { relay: String, why: RelayError } => Refused,
             "{relay} cannot hold the mailbox: {why}",
             "{relay} はメールボックスに使えません: {why}",
