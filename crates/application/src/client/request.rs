@@ -8,6 +8,8 @@
 //! - its variant of [`Request`] with the parameters, and the type of the answer;
 //! - the method of [`Client`], and the use case that it calls.
 //!
+//! The rows' documentation also becomes the page `docs/reference/methods.md`.
+//!
 //! A method or a parameter must never be removed or renamed, because other people's programs rely on both.
 //!
 //! A request that only reads resolves its topic with `find_readable`, and so also works in a topic that was left.
@@ -393,10 +395,10 @@ requests! {
     "mailbox.try" [] MailboxTry -> Vec<UnfitRelay>,
     pub fn try_suggested_relays = local.node()?.try_suggested_relays();
 
-    /// Like [`sync_topics`](Self::sync_topics), but once the mailboxes were read it waits only a moment for a member.
+    /// Like `topic.sync`, but once the mailboxes were read it waits only a moment for a member.
     ///
     /// # Errors
-    /// Those of [`sync_topics`](Self::sync_topics).
+    /// Those of [`request_sync`](Self::request_sync).
     "mailbox.sync" [] MailboxSync { #[serde(default)] topic: Option<TopicRef>, timeout_ms: u64 } -> Vec<SyncView>,
     pub fn sync_mailboxes = local.node()?.sync_mailboxes(topic.as_ref(), timeout_ms);
 
@@ -945,7 +947,8 @@ requests! {
     /// since.
     ///
     /// # Errors
-    /// Those of [`post`](Self::post), [`reply`](Self::reply) and [`inspect_file`](Self::inspect_file);
+    /// [`Code::NoNode`], [`Code::NotJoined`], [`Code::TooLong`], [`Code::Empty`], [`Code::NoEvent`], [`Code::Refused`],
+    /// [`Code::DiskFull`] and other storage errors; those of [`inspect_file`](Self::inspect_file);
     /// [`Code::Refused`] for a file that would be sent with the location in its metadata, unless `with_location` allows
     /// it; [`Code::Conflict`] if the topic has another timer by now.
     "post" [Window, Browser] Post {
@@ -1227,7 +1230,7 @@ requests! {
     /// Writes an entry that holds a file of the user, byte for byte. `path` is absolute.
     ///
     /// # Errors
-    /// Those of [`write_entries`](Self::write_entries) and [`inspect_file`](Self::inspect_file).
+    /// Those of `kv.write` and [`inspect_file`](Self::inspect_file).
     "kv.write_file" [] KvWriteFile {
         topic: TopicRef,
         key: EntryKey,
@@ -1818,7 +1821,7 @@ requests! {
     /// Who is connected in this topic, or in any.
     ///
     /// # Errors
-    /// Those of [`peers`](Self::peers).
+    /// [`Code::NoNode`], [`Code::NotJoined`].
     "peers" [Window, Browser] Peers { topic: Option<TopicRef> } -> Vec<PeerView>,
     pub fn peers_of = local.node()?.list_peers(topic.as_ref());
 

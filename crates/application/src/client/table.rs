@@ -18,11 +18,13 @@ use crate::Failure;
 /// code in every crate that calls it.
 pub type Pending<'a, T> = BoxFuture<'a, Result<T, Failure>>;
 
-/// A request as its row declares it. Tests check the reference and the page's TypeScript types against it.
+/// A request as its row declares it. Tests generate the reference and the page's TypeScript types from it.
 #[derive(Debug, Clone, Copy)]
 pub struct Method {
     /// Its name on the control socket.
     pub name: &'static str,
+    /// The name of its method of `Client`.
+    pub function: &'static str,
     /// The front ends that may call it, beside the control socket.
     pub front_ends: &'static [FrontEnd],
     /// The lines of its documentation.
@@ -118,6 +120,7 @@ macro_rules! requests {
             /// All methods.
             pub const METHODS: &[Method] = &[$(Method {
                 name: $method,
+                function: stringify!($function),
                 front_ends: &[$(FrontEnd::$front_end),*],
                 docs: &[$($doc),+],
                 params: requests!(@params $($($field: $type $(<$inner>)?,)+)? $(($query_type))?),

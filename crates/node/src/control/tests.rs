@@ -1,6 +1,7 @@
 //! Two processes in one: a node over the application's fakes that serves its socket, and clients
 //! that reach it through the file system like any other process.
 
+mod methods;
 mod page;
 mod wire;
 

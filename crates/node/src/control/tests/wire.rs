@@ -389,7 +389,6 @@ async fn what_goes_over_the_socket_holds_still() {
     drop(client.subscribe(lobby()).await.expect("joined"));
     assert_eq!(client.leave(lobby()).await, Ok(true));
     within(ask_about_members(&client)).await;
-    page::check_requests(&tap.said());
     ask_as_others_do(&tap.home).await;
 
     let said = tap.said();
