@@ -1,114 +1,141 @@
-//! Posts that expire (NIP-40), as SQL.
+//! The SQL that finds expired posts (NIP-40).
 //!
-//! Owns the conditions that find expired posts. `topic_events.until` has the time at which an event
-//! ended, by its own expiration or by a deletion; the tags of the event tell which. Readers still see
-//! the position of a deleted post for a while, and nothing of an expired one. Must never be asked about
-//! entries: their own table has their end.
+//! `topic_events.until` holds the time at which an event ended, either because it expired or
+//! because its author deleted it. Only the event's `expiration` tag tells the two cases apart. The
+//! difference matters because readers see a placeholder for a deleted post for a while, but nothing
+//! of an expired one. These conditions must never be used for entries, whose own table holds their
+//! expiration.
+//!
+//! The statements read the tag from the JSON text in `events.tags`, with two expressions:
+//!
+//! - `instr(tags, '["expiration","') > 0` tests whether the event has the tag. The JSON has no
+//!   white space, and a quotation mark inside a string is escaped, so only the start of a tag can
+//!   match.
+//! - `CAST(substr(tags, instr(…) + 15, 20) AS INTEGER)` reads the tag's value, in seconds. The
+//!   prefix has 15 characters, and a 64-bit number at most 20 digits. A value that is not a number
+//!   gives 0, but `until` then does not confirm that the post has expired.
+//!
+//! SQLite uses the index `events_expiring` only if a query repeats both expressions exactly.
+//!
+//! The macros are conditions for the statements of other modules. Their arguments name the aliases
+//! of `events` and `topic_events` that the statement uses, and its parameter for the current time
+//! in milliseconds.
 
-/// Whether an event has a tag that names its end. Tags are stored as JSON without blanks, where a
-/// quotation mark inside a text has a backslash before it: this is found at the begin of a tag only.
+/// Tests whether an event has an `expiration` tag.
 macro_rules! has_end {
-    ($event:literal) => {
-        concat!("instr(", $event, "tags, '[\"expiration\",\"') > 0")
+    ("e.") => {
+        r#"instr(e.tags, '["expiration","') > 0"#
     };
 }
 
-/// That end, in seconds; 0 for what is no number, which `until` then does not confirm.
+/// Reads the value of an event's `expiration` tag, in seconds.
 macro_rules! end {
-    ($event:literal) => {
-        concat!(
-            "CAST(substr(",
-            $event,
-            "tags, instr(",
-            $event,
-            "tags, '[\"expiration\",\"') + 15, 20) AS INTEGER)"
-        )
+    ("e.") => {
+        r#"CAST(substr(e.tags, instr(e.tags, '["expiration","') + 15, 20) AS INTEGER)"#
     };
 }
 
-/// Whether a post, a row of `events` with its row of `topic_events`, has expired at a time in
-/// milliseconds. It may be null where it has not.
+/// Tests whether a post has expired. The result can be NULL instead of false if `until` is NULL.
 macro_rules! has_expired {
-    ($event:literal, $position:literal, $now:literal) => {
-        concat!(
-            "(",
-            $position,
-            "until <= ",
-            $now,
-            " AND ",
-            crate::expiry::has_end!($event),
-            " AND ",
-            crate::expiry::end!($event),
-            " <= ",
-            $now,
-            " / 1000)"
-        )
+    ("e.", "t.", "?3") => {
+        r#"(t.until <= ?3
+            AND instr(e.tags, '["expiration","') > 0
+            AND CAST(substr(e.tags, instr(e.tags, '["expiration","') + 15, 20) AS INTEGER)
+                <= ?3 / 1000)"#
+    };
+    ("r.", "p.", "?8") => {
+        r#"(p.until <= ?8
+            AND instr(r.tags, '["expiration","') > 0
+            AND CAST(substr(r.tags, instr(r.tags, '["expiration","') + 15, 20) AS INTEGER)
+                <= ?8 / 1000)"#
     };
 }
 
-/// Whether it has not.
+/// Tests whether a post has not expired. This negates `has_expired`, and is never NULL.
 macro_rules! is_there {
-    ($event:literal, $position:literal, $now:literal) => {
+    ("e.", "t.", $now:literal) => {
         concat!(
-            "COALESCE(",
-            crate::expiry::has_expired!($event, $position, $now),
-            ", 0) = 0"
+            "COALESCE((t.until <= ",
+            $now,
+            r#"
+            AND instr(e.tags, '["expiration","') > 0
+            AND CAST(substr(e.tags, instr(e.tags, '["expiration","') + 15, 20) AS INTEGER)
+                <= "#,
+            $now,
+            " / 1000), 0) = 0"
         )
     };
 }
 
-/// Posts whose tags name an end before a time in milliseconds, by the index.
+/// Selects the posts whose `expiration` tag has passed, through the index `events_expiring`.
 macro_rules! ended_posts {
-    ($event:literal, $now:literal) => {
-        concat!(
-            $event,
-            "kind IN ",
-            crate::kinds::kinds!(posts),
-            " AND ",
-            crate::expiry::has_end!($event),
-            " AND ",
-            crate::expiry::end!($event),
-            " <= ",
-            $now,
-            " / 1000"
-        )
+    ("e.", "?2") => {
+        r#"e.kind IN (1, 9)
+            AND instr(e.tags, '["expiration","') > 0
+            AND CAST(substr(e.tags, instr(e.tags, '["expiration","') + 15, 20) AS INTEGER)
+                <= ?2 / 1000"#
+    };
+    ("x.", "?8") => {
+        r#"x.kind IN (1, 9)
+            AND instr(x.tags, '["expiration","') > 0
+            AND CAST(substr(x.tags, instr(x.tags, '["expiration","') + 15, 20) AS INTEGER)
+                <= ?8 / 1000"#
     };
 }
 
 pub(crate) use {end, ended_posts, has_end, has_expired, is_there};
 
-/// Posts by their end, as schemas 7 to 19 have them. Schema 20 adds other kinds. A released migration
-/// runs this text, so its kinds never change.
+/// The index of posts by their expiration, as schemas 7 to 19 have it. Schema 20 replaces it with
+/// one that covers more kinds. A released migration runs this text, so it must never change.
 pub(crate) const INDEX: &str = concat!(
-    "CREATE INDEX IF NOT EXISTS events_expiring ON events (",
-    end!(""),
-    ") WHERE kind IN (1, 9) AND ",
-    has_end!("")
+    "CREATE INDEX IF NOT EXISTS events_expiring ON events ",
+    r#"(CAST(substr(tags, instr(tags, '["expiration","') + 15, 20) AS INTEGER)) "#,
+    r#"WHERE kind IN (1, 9) AND instr(tags, '["expiration","') > 0"#
 );
 
-/// How many of a topic are still counted in its totals.
-pub(crate) const COUNTED: &str = concat!(
-    "SELECT COUNT(*)
+/// Counts the posts of topic `?1` that have expired by the time `?2` but are still stored, and so
+/// still count in the topic's totals.
+pub(crate) const COUNTED: &str = r#"
+    SELECT COUNT(*)
     FROM events e
     CROSS JOIN topic_events t
         ON t.topic = ?1 AND t.created_at = e.created_at AND t.ms = e.ms AND t.id = e.id
-    WHERE ",
-    ended_posts!("e.", "?2"),
-    " AND t.until <= ?2"
-);
+    WHERE e.kind IN (1, 9)
+        AND instr(e.tags, '["expiration","') > 0
+        AND CAST(substr(e.tags, instr(e.tags, '["expiration","') + 15, 20) AS INTEGER) <= ?2 / 1000
+        AND t.until <= ?2"#;
 
-/// The posts of all topics that expire between two times, each with its end and its `until`.
-pub(crate) const EXPIRING: &str = concat!(
-    "SELECT t.topic, e.id, 1000 * ",
-    end!("e."),
-    ", t.until
+/// Lists the posts of all topics that expire after the time `?1` and by the time `?2`. Each row has
+/// the topic, the post's id, its expiration in milliseconds, and its `until`.
+pub(crate) const EXPIRING: &str = r#"
+    SELECT t.topic, e.id,
+        1000 * CAST(substr(e.tags, instr(e.tags, '["expiration","') + 15, 20) AS INTEGER), t.until
     FROM events e
     CROSS JOIN topic_totals totals
     CROSS JOIN topic_events t
         ON t.topic = totals.topic AND t.created_at = e.created_at AND t.ms = e.ms AND t.id = e.id
-    WHERE ",
-    ended_posts!("e.", "?2"),
-    " AND ",
-    end!("e."),
-    " > ?1 / 1000 AND t.until <= ?2"
-);
+    WHERE e.kind IN (1, 9)
+        AND instr(e.tags, '["expiration","') > 0
+        AND CAST(substr(e.tags, instr(e.tags, '["expiration","') + 15, 20) AS INTEGER) <= ?2 / 1000
+        AND CAST(substr(e.tags, instr(e.tags, '["expiration","') + 15, 20) AS INTEGER) > ?1 / 1000
+        AND t.until <= ?2"#;
+
+#[cfg(test)]
+mod tests {
+    use super::{COUNTED, EXPIRING};
+    use crate::kinds::kinds;
+
+    /// The statements spell out the kinds of posts, which `kinds` compares with the domain's rule.
+    #[test]
+    fn each_statement_selects_the_kinds_of_posts() {
+        let condition = concat!(".kind IN ", kinds!(posts));
+        for sql in [
+            COUNTED,
+            EXPIRING,
+            ended_posts!("e.", "?2"),
+            ended_posts!("x.", "?8"),
+        ] {
+            assert!(sql.contains(condition), "{sql}");
+        }
+    }
+}
