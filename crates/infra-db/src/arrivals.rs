@@ -1,6 +1,7 @@
-//! The order in which the posts of each topic arrived, for followers that go on where they stopped.
+//! Numbers the posts of each topic in their order of arrival, so that a follower can continue where
+//! it stopped.
 //!
-//! Must never give a number twice in a topic, also after its post has gone.
+//! Must never use a number twice in a topic, even after its post has been removed.
 
 use std::collections::BTreeMap;
 
@@ -52,7 +53,7 @@ pub(crate) const QUERIES: &[&str] = &[
     NEWEST_SINCE,
 ];
 
-/// Numbers new posts, which their topics have counted already.
+/// Gives new posts their arrival numbers. The posts must already be counted in `topic_totals`.
 pub(crate) fn record(
     conn: &Connection,
     posts: impl Iterator<Item = (TopicId, EventOrder, UnixMs)>,

@@ -1,8 +1,7 @@
-//! The copy of the file that is made before its schema changes.
+//! The copy of the database that is made before a migration.
 //!
-//! Owns its name (`kukuri.db.schema-1.bak` beside the database), its mode, and when it goes. Must
-//! never let a migration begin without a whole copy, and never remove a copy that is younger
-//! than it is kept for.
+//! Decides its name (`kukuri.db.schema-1.bak`, beside the database), its file mode, and when it is
+//! removed. Must never let a migration begin without a complete copy, nor remove a copy early.
 
 use std::{fs, path::Path};
 
@@ -16,18 +15,19 @@ use crate::{
     migrations,
 };
 
-/// Days that the copy of an earlier schema is kept: long enough to go back to the program that
-/// made it.
+/// The number of days for which the copy of an earlier schema is kept, so that the user has time to
+/// downgrade.
 pub const BACKUP_KEPT_DAYS: u64 = 30;
 
 const DAY_MS: u128 = 24 * 60 * 60 * 1_000;
 
-/// Copies the database as it is, its log included. The copy has its name only when it is whole.
+/// Copies the database, including its write-ahead log. The copy gets its final name only when it is
+/// complete.
 pub(crate) fn make(conn: &Connection, path: &Path, schema: i64) -> Result<(), StoreError> {
     let whole = name(path, schema);
     let part = beside(&whole, ".part");
     remove_if_there(&part).map_err(file_error)?;
-    // SQLite takes an empty file, and would give one that it makes itself another mode.
+    // Create the file first. SQLite accepts an empty file, and would give a new one the wrong mode.
     connection::prepare_file(&part).map_err(file_error)?;
     let copied = copy(conn, &part);
     let named = copied.and_then(|()| fs::rename(&part, &whole).map_err(file_error));
@@ -54,7 +54,7 @@ fn copy(conn: &Connection, part: &Path) -> Result<(), StoreError> {
     synced.map_err(file_error)
 }
 
-/// Removes copies that were kept long enough. That one cannot be removed keeps nobody waiting.
+/// Removes the copies that have been kept long enough. A failure is only logged.
 pub(crate) fn forget_old(path: &Path, now: UnixMs) {
     for schema in 1..migrations::known() {
         let copy = name(path, schema);

@@ -1,6 +1,6 @@
-//! Bookmarks: the posts that the reader keeps for themselves.
+//! The queries for bookmarks.
 //!
-//! Owns their queries, and the condition by which a kept post stays where older ones go.
+//! Also defines the condition that keeps a bookmarked post when the quota removes older posts.
 
 use std::collections::HashMap;
 
@@ -14,7 +14,7 @@ use crate::{
     sql::{self, damaged},
 };
 
-/// Whether `t`, a row of `topic_events`, is a post that the reader keeps, or what its author made of it.
+/// Tests whether `t`, a row of `topic_events`, is a bookmarked post or an edit of one.
 macro_rules! is_kept {
     () => {
         "EXISTS (SELECT 1 FROM bookmarks b
@@ -34,10 +34,10 @@ pub(crate) const KEPT: &str = "
     ORDER BY b.at DESC, b.topic DESC, b.post DESC
     LIMIT ?2";
 
-/// All notes: they are as few as a reader makes by hand.
+/// Selects all bookmark records. It needs no limit, because the user makes each one by hand.
 pub(crate) const RECORDS: &str = "SELECT topic, name, post, at, is_kept FROM bookmarks";
 
-/// Since when the reader keeps those of the posts that they keep.
+/// Selects the bookmarked posts among the given ones, with the time of each bookmark.
 pub(crate) const SINCE: &str = "
     SELECT wanted.value, b.at FROM json_each(?2) wanted
     CROSS JOIN bookmarks b ON b.topic = ?1 AND b.post = unhex(wanted.value)
@@ -78,7 +78,7 @@ pub(crate) fn page(
     Ok(records.into_iter().map(with_post).collect())
 }
 
-/// Since when the reader keeps those of these posts that they keep.
+/// Returns the time of the bookmark for each of these posts that has one.
 pub(crate) fn since(
     conn: &Connection,
     topic: TopicId,

@@ -1,4 +1,5 @@
-//! Reading for circle topics: which are chosen, their labels, and the events of some authors.
+//! The queries for a community's circle topics: which one is chosen, its labels, and the events of
+//! given authors.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +12,8 @@ use crate::{
     records, sql,
 };
 
-// Goes through the slots of a topic. In a circle topic they are its labels and the circle's profiles.
+// Scans the slots of a topic. In a circle topic, they hold the labels and the profiles of approved
+// people.
 const LABELS: &str = "
     SELECT e.* FROM places p
     CROSS JOIN topic_events t
@@ -19,7 +21,8 @@ const LABELS: &str = "
     CROSS JOIN events e ON e.id = p.id
     WHERE p.topic = ?1 AND p.place <> ?2 AND t.replaced_at IS NULL";
 
-// Goes through the whole topic, once for each change of a circle: no index names all events of an author.
+// Scans the whole topic, because no index lists all events of an author. It runs only when the
+// approved people change.
 const EVENTS_BY: &str = "
     SELECT e.* FROM topic_events t CROSS JOIN events e ON e.id = t.id
     WHERE t.topic = ?1 AND (t.created_at, t.ms, t.id) > (?2, ?3, ?4)

@@ -1,7 +1,7 @@
-//! The greatest clock of each topic's entries, in memory.
+//! An in-memory cache of the greatest logical timestamp among each topic's entries.
 //!
-//! Owns what the writer told after its commits, so that a write need not read it from the file.
-//! Must never be behind the file: a topic of which nothing was told is not in it.
+//! The writer updates it after each commit, so that the next write need not read the timestamp from
+//! the file. Must never be behind the file: a topic is absent until the writer has reported it.
 
 use std::{
     collections::HashMap,
@@ -14,13 +14,13 @@ use kukuri_domain::{TopicId, entry::Hlc};
 pub(crate) struct EntryClocks(Mutex<HashMap<TopicId, Hlc>>);
 
 impl EntryClocks {
-    /// The file has this one since the last commit.
+    /// Records the topic's greatest timestamp as of the last commit.
     pub(crate) fn record(&self, topic: TopicId, clock: Hlc) {
         let mut clocks = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         clocks.insert(topic, clock);
     }
 
-    /// The topic was erased.
+    /// Forgets a topic that was erased.
     pub(crate) fn forget(&self, topic: &TopicId) {
         let mut clocks = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         clocks.remove(topic);

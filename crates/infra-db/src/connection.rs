@@ -1,9 +1,10 @@
-//! How the file is made and opened.
+//! Creates and opens the database file.
 //!
-//! Owns the file's mode, SQLite's settings, and the two kinds of connection. Must never make a
-//! file that others can read: private topics' events are plain in it. Must never open an
-//! existing database or its `-shm` file except through SQLite: closing any descriptor of a file drops
-//! all POSIX locks of the process on it (<https://www.sqlite.org/howtocorrupt.html>, 2.2).
+//! Owns the file's mode, SQLite's settings, and the two kinds of connection. Must never create a
+//! file that others can read, because it holds the events of private topics unencrypted. Must never
+//! open an existing database or its `-shm` file except through SQLite: closing any descriptor of a
+//! file drops all POSIX locks of the process on it (<https://www.sqlite.org/howtocorrupt.html>,
+//! 2.2).
 
 use std::{
     fmt::Write as _,
@@ -16,12 +17,12 @@ use rusqlite::{Connection, OpenFlags, config::DbConfig};
 
 use crate::error::is_unwritable;
 
-/// How long a lock of another process (a backup, a curious user's `sqlite3`) is waited for.
+/// The time to wait for a lock that another process holds, such as a backup or `sqlite3`.
 const BUSY_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// Pages (of 4 KiB) in the write-ahead log before a commit also copies them into the file. Ids are
-/// random, so that each thousand events touch most pages of their index: the fewer copies, the
-/// fewer times each page is written.
+/// The number of 4 KiB pages in the write-ahead log at which a commit runs a checkpoint. Ids are
+/// random, so a thousand events touch most pages of the id index. With fewer checkpoints, each of
+/// those pages is written less often.
 const CHECKPOINT_PAGES: i64 = 8_192;
 
 /// The log file is cut back to this size after a burst.
@@ -30,12 +31,12 @@ const LOG_BYTES_MAX: i64 = 32 * 1_024 * 1_024;
 /// Page cache of the writer, in KiB: the upper levels of the id index at a million events.
 const WRITER_CACHE_KIB: i64 = 16_384;
 
-/// Statements that a connection keeps prepared: all that the writer has, and more than there are for
-/// readers.
+/// The size of a connection's cache of prepared statements. It holds all of the writer's
+/// statements, and readers have fewer.
 const STATEMENTS: usize = 160;
 
-/// Makes the file, or makes sure that it can be written, before SQLite touches it: SQLite would
-/// open a read-only file without a word, and gives its log files the mode of the file.
+/// Creates the file with a private mode, or checks that it is writable, before SQLite opens it.
+/// SQLite would silently open a read-only file, and it gives its log files the same mode.
 pub(crate) fn prepare_file(path: &Path) -> io::Result<()> {
     if path.try_exists()? {
         check_access(path, true)?;
@@ -107,10 +108,10 @@ fn restrict(_path: &Path) -> io::Result<()> {
     Ok(())
 }
 
-/// The writer's only connection. It begins with `synchronous=FULL`, so that one that had to be
-/// replaced is never less durable than thought.
+/// Opens the writer's connection. It starts with `synchronous=FULL`, so that a connection that
+/// replaces a failed one is never less durable than the writer assumes.
 pub(crate) fn writer(path: &Path) -> rusqlite::Result<Connection> {
-    // One thread has it, and makes no file without its mode.
+    // Only one thread uses it. Omit the CREATE flag, since SQLite would choose the wrong mode.
     let flags = OpenFlags::SQLITE_OPEN_READ_WRITE | OpenFlags::SQLITE_OPEN_NO_MUTEX;
     let conn = Connection::open_with_flags(path, flags)?;
     conn.busy_timeout(BUSY_TIMEOUT)?;
@@ -118,15 +119,17 @@ pub(crate) fn writer(path: &Path) -> rusqlite::Result<Connection> {
     conn.pragma_update(None, "synchronous", "FULL")?;
     conn.pragma_update(None, "wal_autocheckpoint", CHECKPOINT_PAGES)?;
     conn.pragma_update(None, "journal_size_limit", LOG_BYTES_MAX)?;
-    // A negative number is one of KiB, a positive one of pages.
+    // SQLite reads a negative size as KiB, and a positive one as pages.
     conn.pragma_update(None, "cache_size", -WRITER_CACHE_KIB)?;
     set_overwriting(&conn, true)?;
     Ok(conn)
 }
 
-/// Has SQLite overwrite all that it frees, or only what costs no further write, which a full disk has no room for.
+/// Sets `secure_delete`. If `is_thorough`, SQLite overwrites everything that it frees. Otherwise it
+/// does so only where that needs no extra write, which suits a full disk.
 ///
-/// It must be on long before an event is erased: any write may move the event's row, and free its old page.
+/// The setting must be on long before an event is erased, because any write may move the event's
+/// row and free its old page.
 pub(crate) fn set_overwriting(conn: &Connection, is_thorough: bool) -> rusqlite::Result<()> {
     let level = if is_thorough { "ON" } else { "FAST" };
     conn.pragma_update(None, "secure_delete", level)
@@ -137,12 +140,13 @@ pub(crate) fn set_overwriting(conn: &Connection, is_thorough: bool) -> rusqlite:
 const LOG_HEADER_BYTES: u64 = 32;
 const FRAME_HEADER_BYTES: u64 = 24;
 
-/// Cuts off what a failed commit left in the log. Where the disk is full, SQLite may find out only
-/// after it wrote the whole transaction, which the next process to open the file would then take for
-/// committed: what was reported as failed would be there.
+/// Truncates the frames that a failed commit left in the write-ahead log.
+///
+/// SQLite may notice a full disk only after it has written the whole transaction. The next process
+/// would then treat the transaction as committed, although its caller was told that it failed.
 pub(crate) fn cut_off_uncommitted(conn: &Connection, path: &Path) -> rusqlite::Result<()> {
     let page_bytes: u32 = conn.pragma_query_value(None, "page_size", |row| row.get(0))?;
-    // It does nothing but say how many frames are committed; -1 where there is no log.
+    // NOOP only reports the number of committed frames, or -1 if there is no log.
     let frames = conn.query_row("PRAGMA wal_checkpoint(NOOP)", [], |row| {
         row.get::<_, i64>(1)
     })?;
@@ -165,28 +169,27 @@ pub(crate) fn cut_off_uncommitted(conn: &Connection, path: &Path) -> rusqlite::R
 
 /// Whether an earlier process left something in the log.
 pub(crate) fn has_log(path: &Path) -> bool {
-    // Without a log nothing is in it.
+    // A missing log counts as empty.
     fs::metadata(beside(path, "-wal")).is_ok_and(|log| log.len() > 0)
 }
 
-/// Brings the log into the file and cuts it to nothing, unless somebody still reads what was before
-/// it. Returns whether that was done.
+/// Checkpoints the write-ahead log and truncates it. Returns `false` if a reader prevented that.
 pub(crate) fn empty_log(conn: &Connection) -> rusqlite::Result<bool> {
-    // Otherwise everybody who writes would wait for one who reads.
+    // Do not wait, or one slow reader would hold up all writes.
     conn.busy_timeout(Duration::ZERO)?;
     let is_busy = conn.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |row| row.get(0));
     conn.busy_timeout(BUSY_TIMEOUT)?;
     is_busy.map(|is_busy: bool| !is_busy)
 }
 
-/// One of the connections that read. `is_immutable` opens a file on a medium where SQLite cannot keep
-/// its locks.
+/// Opens a read-only connection. Use `is_immutable` on a medium where SQLite cannot keep its locks.
 pub(crate) fn reader(path: &Path, is_immutable: bool) -> rusqlite::Result<Connection> {
     open_reader(path, is_immutable.then_some("immutable=1"))
 }
 
-/// A reader that also works on a full or read-only disk, where SQLite cannot write its index of the log. It keeps
-/// that index in memory then, and so still sees what only the log has.
+/// Opens a reader that also works on a full or read-only disk, where SQLite cannot write the index
+/// of its write-ahead log. It then keeps that index in memory, and so still sees the commits that
+/// are only in the log.
 pub(crate) fn reader_on_any_disk(path: &Path) -> rusqlite::Result<Connection> {
     let checked =
         |conn: Connection| crate::sql::integer(&conn, "PRAGMA user_version").map(|_| conn);
@@ -197,7 +200,7 @@ pub(crate) fn reader_on_any_disk(path: &Path) -> rusqlite::Result<Connection> {
     if beside(path, "-shm").exists() && beside(path, "-wal").exists() {
         return open_reader(path, Some("readonly_shm=1"));
     }
-    // A writer would have both files, so the rest needs no locks.
+    // A running writer would have both files. There is none, so no locks are needed from here on.
     if !has_log(path) {
         return reader(path, true);
     }
@@ -213,7 +216,7 @@ pub(crate) fn reader_on_any_disk(path: &Path) -> rusqlite::Result<Connection> {
 }
 
 fn open_reader(path: &Path, parameter: Option<&str>) -> rusqlite::Result<Connection> {
-    // One thread at a time has it.
+    // Only one thread at a time uses the connection.
     let flags = OpenFlags::SQLITE_OPEN_READ_ONLY | OpenFlags::SQLITE_OPEN_NO_MUTEX;
     let conn = if let Some(parameter) = parameter {
         let flags = flags | OpenFlags::SQLITE_OPEN_URI;
@@ -226,15 +229,16 @@ fn open_reader(path: &Path, parameter: Option<&str>) -> rusqlite::Result<Connect
     Ok(conn)
 }
 
-/// Statements are prepared once. SQLite would otherwise plan those with `LIMIT ?` anew for each value,
-/// which takes longer than most of them.
+/// Makes SQLite prepare each statement only once. By default it plans a statement with `LIMIT ?`
+/// again for each value, which takes longer than running most statements.
 fn keep_statements(conn: &Connection) -> rusqlite::Result<()> {
     conn.set_prepared_statement_cache_capacity(STATEMENTS);
     conn.set_db_config(DbConfig::SQLITE_DBCONFIG_ENABLE_QPSG, true)?;
     Ok(())
 }
 
-/// The only form in which SQLite takes a parameter (<https://www.sqlite.org/uri.html>).
+/// Builds a URI filename, the only form in which SQLite accepts a parameter
+/// (<https://www.sqlite.org/uri.html>).
 fn to_uri(path: &Path, parameter: &str) -> String {
     let mut uri = String::from("file:");
     for byte in path.as_os_str().as_encoded_bytes() {

@@ -1,7 +1,7 @@
-//! Between rows and the domain's types.
+//! Converts between rows and the domain's types.
 //!
-//! Owns both directions. Must never trust a row: the file may have been damaged or edited, and
-//! what does not convert is an error, not a panic.
+//! Must never trust a row, because the file may have been damaged or edited. A value that does not
+//! convert is an error, not a panic.
 
 use kukuri_domain::{
     AuthorId, Epoch, EventId, EventOrder, PeerAddress, PeerId, SignedEvent, TopicId, TopicName,
@@ -18,8 +18,8 @@ use crate::{
     sql::damaged,
 };
 
-/// Whole numbers that are never negative, in SQLite's signed column. A number beyond its range
-/// (a date in 292 million years) becomes the greatest.
+/// Converts an unsigned number for SQLite's signed columns. A number beyond their range (a date in
+/// 292 million years) becomes `i64::MAX`.
 pub(crate) fn to_column(number: u64) -> i64 {
     i64::try_from(number).unwrap_or(i64::MAX)
 }
@@ -28,12 +28,12 @@ pub(crate) fn from_column(number: i64) -> rusqlite::Result<u64> {
     u64::try_from(number).map_err(damaged)
 }
 
-/// A whole number that is never negative.
+/// Reads a column as an unsigned number.
 pub(crate) fn number(row: &Row<'_>, column: usize) -> rusqlite::Result<u64> {
     from_column(row.get(column)?)
 }
 
-/// 32 bytes that went through a list of hexadecimal digits.
+/// Reads a 32-byte id from a column of hexadecimal text, such as a value of `json_each`.
 pub(crate) fn hex_id(row: &Row<'_>, column: usize) -> rusqlite::Result<[u8; 32]> {
     let digits: String = row.get(column)?;
     bytes(hex::decode(digits).map_err(damaged)?)
@@ -113,7 +113,8 @@ pub(crate) fn signed_event(row: &Row<'_>) -> rusqlite::Result<SignedEvent> {
     wire.into_signed().map_err(damaged)
 }
 
-/// The event of such a row where `sent_to` and `held_by` follow, both null for foreign events.
+/// Reads an event from a row in which `sent_to` and `held_by` follow the columns of `events`. Both
+/// are null unless this device wrote the event.
 pub(crate) fn stored_event(row: &Row<'_>) -> rusqlite::Result<StoredEvent> {
     let state = |column| row.get::<_, Option<u32>>(column);
     Ok(StoredEvent {
@@ -156,7 +157,7 @@ pub(crate) fn secret_columns(name: &GroupSecretName) -> (&'static str, &[u8]) {
     }
 }
 
-/// Which secret these columns are of.
+/// Parses the columns `kind` and `name` of a secret.
 pub(crate) fn secret_name(kind: &str, name: Vec<u8>) -> rusqlite::Result<GroupSecretName> {
     Ok(match kind {
         "epoch" => GroupSecretName::Epoch(EventId(bytes(name)?)),
@@ -179,7 +180,7 @@ pub(crate) fn addresses(column: &str) -> rusqlite::Result<Vec<PeerAddress>> {
         let address = text.parse();
         let address =
             address.inspect_err(|e| tracing::debug!("a remembered address is unknown: {e}"));
-        // A later program may have recorded it; the others are worth a dial all the same.
+        // A later version may have stored this address. The others are still worth dialling.
         address.ok()
     };
     Ok(texts.iter().filter_map(parse).collect())

@@ -1,8 +1,9 @@
-//! The database on its way into a backup, and out of one.
+//! Copies the database for a backup, and migrates a database that was restored from one.
 //!
-//! Owns the copy that is read while others go on writing, beside the database, where the same people
-//! can read it. Must never leave a sealed secret in it: the key of those stays with this device, and
-//! their clear form goes into the backup by another way. Nor a message that is to be erased.
+//! The backup reads a copy, so that the node can go on writing. The copy lies beside the database,
+//! where the same people can read it. It must never contain a message that is to be erased, nor a
+//! sealed secret: the sealing key stays on this device, so the backup receives those secrets
+//! separately and unsealed.
 
 use std::{
     collections::BTreeSet,
@@ -35,7 +36,7 @@ use crate::{
     writer::{drafts, erasing::erase},
 };
 
-/// How often it is looked how far a copy is.
+/// The interval at which the progress of a copy is checked.
 const LOOK_EVERY: Duration = Duration::from_millis(100);
 
 /// The first schema that has secrets.
@@ -53,21 +54,22 @@ const SCHEMA_WITH_QUEUE: i64 = 20;
 /// The secrets of a private topic that were in a copy.
 pub type CopiedSecrets = (GroupId, Vec<GroupSecret>);
 
-/// A copy of the database. It is removed with this.
+/// A copy of the database. Dropping it removes the file.
 #[derive(Debug)]
 pub struct DatabaseCopy {
     pub(crate) path: PathBuf,
-    /// Locked, so that nobody takes the copy for one that a crash left.
+    /// Holds a lock, so that no other process mistakes the copy for the leftover of a crash.
     _held: File,
-    /// Its folder, if the profile's disk did not take it.
+    /// The temporary folder of the copy, if the profile's disk was full or read-only.
     spare_folder: Option<TempDir>,
 }
 
 impl DatabaseCopy {
-    /// Copies the database at `path` as it is at this moment, also while a node writes to it, and takes
-    /// out of the copy the secrets of private topics, the messages with an end, the queued events, and the drafts of
-    /// topics with a timer. `key` is the profile's database key. `go_on` is
-    /// told every now and then how many bytes are copied, and of how many; `false` ends it. Blocks.
+    /// Copies the database at `path` as it is at this moment, also while a node writes to it, and
+    /// takes out of the copy the secrets of private topics, the messages with an end, the queued
+    /// events, and the drafts of topics with a timer. `key` is the profile's database key. `go_on`
+    /// is called regularly with the copied and the total bytes, and cancels by returning `false`.
+    /// Blocks.
     ///
     /// # Errors
     /// [`StoreError`]; then there is no copy.
@@ -81,7 +83,7 @@ impl DatabaseCopy {
             Err(error @ (StoreError::DiskFull(_) | StoreError::ReadOnly(_))) => error,
             made => return made,
         };
-        // Without another place, the profile's disk is what the user has to hear of.
+        // If there is no other folder, report the original error about the profile's disk.
         let folder = make_spare_folder().map_err(|_| error)?;
         let (mut copy, secrets) =
             Self::make_beside(path, &folder.path().join("kukuri.db"), key, go_on)?;
@@ -109,7 +111,7 @@ impl DatabaseCopy {
         Ok((copy, secrets))
     }
 
-    /// Makes the file; one that a crash left is used again.
+    /// Creates and locks the copy's file. A file that a crash left behind is reused.
     pub(crate) fn begin(database: &Path) -> Result<Self, StoreError> {
         let path = beside(database, ".copy");
         connection::prepare_file(&path).map_err(file_error)?;
@@ -138,7 +140,8 @@ impl DatabaseCopy {
             let cause = "the path of the profile is not UTF-8, so the database cannot be copied";
             return Err(StoreError::Other(cause.into()));
         };
-        // The copy inherits it. Otherwise the root page of each table would keep the first rows.
+        // The copy inherits this setting. Without it, each table's root page would keep its first
+        // rows.
         connection::set_overwriting(conn, true).map_err(sqlite_error)?;
         let all = bytes_of(conn).map_err(sqlite_error)?;
         let interrupt = conn.get_interrupt_handle();
@@ -147,7 +150,7 @@ impl DatabaseCopy {
         let copied = thread::scope(|scope| {
             scope.spawn(move || {
                 while is_over.recv_timeout(LOOK_EVERY) == Err(RecvTimeoutError::Timeout) {
-                    // What cannot be looked at has not begun.
+                    // If the size cannot be read, report that nothing is copied yet.
                     let done = fs::metadata(&self.path).map_or(0, |copy| copy.len());
                     if !go_on(done.min(all), all) {
                         is_cancelled.store(true, Ordering::Relaxed);
@@ -194,7 +197,8 @@ impl DatabaseCopy {
         let unjournalled =
             conn.execute_batch("PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF");
         unjournalled.map_err(sqlite_error)?;
-        // If it can, the copy stays one that the earlier release restores.
+        // Migrate only if something must be erased, so that the earlier release can still restore
+        // the copy.
         if schema == 0
             || schema < SCHEMA_WITH_QUEUE && !has_ending(&conn, schema).map_err(sqlite_error)?
         {
@@ -266,7 +270,8 @@ fn has_ending(conn: &Connection, schema: i64) -> rusqlite::Result<bool> {
     Ok(has_drafts || !list_ending_messages(conn)?.is_empty())
 }
 
-/// Erases what a backup leaves out, with the records of its files. Returns `false` if `go_on` has ended that.
+/// Erases the events that a backup leaves out, and the records of their files. Returns `false` if
+/// `go_on` cancelled it.
 fn erase_batches(conn: &mut Connection, go_on: impl Fn() -> bool) -> rusqlite::Result<bool> {
     let transaction = conn.transaction()?;
     drafts::remove(&transaction, drafts::list_timed(&transaction)?)?;
@@ -306,8 +311,8 @@ fn hold(copy: &File, _path: &Path) -> io::Result<Option<File>> {
     }
 }
 
-/// A lock of Windows would keep SQLite out too. So this holds an unshared file beside the copy, which goes with its
-/// handle.
+/// On Windows, a lock on the copy would keep SQLite out too. So this opens a file beside the copy
+/// for exclusive use, which Windows deletes when the handle is closed.
 #[cfg(windows)]
 fn hold(_copy: &File, path: &Path) -> io::Result<Option<File>> {
     use std::os::windows::fs::OpenOptionsExt as _;
@@ -337,7 +342,7 @@ fn make_spare_folder() -> io::Result<TempDir> {
         .tempdir_in(named.unwrap_or_else(|| "/dev/shm".into()))
 }
 
-/// How large the database is without its log.
+/// Returns the size of the database in bytes, without its write-ahead log.
 fn bytes_of(conn: &Connection) -> rusqlite::Result<u64> {
     let query = "SELECT page_count * page_size FROM pragma_page_count, pragma_page_size";
     let bytes = crate::sql::integer(conn, query)?;

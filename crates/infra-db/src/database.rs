@@ -33,17 +33,18 @@ use crate::{
     writer::{self, Intake, Write, Written},
 };
 
-/// How a database is opened.
+/// The options for opening a database.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct OpenOptions {
     /// Nothing is written, no file is made; writing fails with [`StoreError::ReadOnly`].
     pub read_only: bool,
-    /// About how many bytes each topic may take, [`u64::MAX`] for no ceiling. With `None` horizons
-    /// stay where they are.
+    /// The approximate quota of each topic in bytes, or [`u64::MAX`] for none. With `None`, no
+    /// horizon moves.
     pub topic_bytes_max: Option<u64>,
-    /// Whether that ceiling holds only for public topics, so that private ones keep all their events.
+    /// Whether the quota applies only to public topics, so that private ones keep all their events.
     pub exempts_private: bool,
-    /// The writer begins without overwriting what it frees, so erased text may stay. Only to measure what that costs.
+    /// Starts the writer without `secure_delete`, so erased text may remain in the file. This
+    /// exists only to measure the cost of that setting.
     pub skips_overwriting: bool,
 }
 
@@ -58,21 +59,22 @@ pub struct Database {
     pub(crate) sealer: OnceLock<Sealer>,
     /// Where the names of private topics are kept beside the database, if anywhere.
     pub(crate) names_file: OnceLock<NamesFile>,
-    /// `None` for no ceiling.
+    /// The quota of each topic, or `None` if there is none.
     pub(crate) topic_bytes_max: Option<u64>,
-    /// Whether private topics have no ceiling.
+    /// Whether private topics are exempt from the quota.
     pub(crate) exempts_private: bool,
     pub(crate) record_lock: tokio::sync::Mutex<()>,
-    /// The writer counts it up. A database that is open for reading only has none.
+    /// The revision of the topic book, which the writer increments. `None` for a read-only
+    /// database.
     pub(crate) revision: Option<Arc<AtomicU64>>,
     readers: Readers,
     commits: Arc<TimeMeter>,
     write_access: Mutex<WriteAccess>,
-    /// How the writer ended.
+    /// Receives the writer's result when its thread ends.
     writer: tokio::sync::Mutex<Option<oneshot::Receiver<Result<(), StoreError>>>>,
 }
 
-/// Whether writes are taken.
+/// Whether the database accepts writes.
 enum WriteAccess {
     Open(Intake),
     ReadOnly,
@@ -190,7 +192,7 @@ impl Database {
         })
     }
 
-    /// How long the writer took for each group of changes, also for one that failed.
+    /// Returns the durations of the writer's transactions, including failed ones.
     pub fn commit_times(&self) -> Times {
         self.commits.read()
     }
@@ -209,7 +211,8 @@ impl Database {
         }
     }
 
-    /// Whether nothing was ever kept here: no event and no topic. Only then may a profile be new.
+    /// Returns whether the database holds no event and no topic. Only then may a profile count as
+    /// new.
     ///
     /// # Errors
     /// [`StoreError`].
@@ -247,8 +250,8 @@ impl Database {
         }
     }
 
-    /// What `read` finds, on a thread where it may wait for the disk. Whatever it asks for beyond the
-    /// first statement costs no further way to that thread.
+    /// Runs `read` on a reader thread, where it may block on the disk. All of its statements share
+    /// one hop to that thread.
     pub(crate) async fn read<T: Send + 'static>(
         &self,
         read: impl FnOnce(&Connection) -> rusqlite::Result<T> + Send + 'static,
@@ -256,7 +259,7 @@ impl Database {
         self.readers.read(read).await
     }
 
-    /// What `work` returns, on a thread where it may take its time.
+    /// Runs `work` on a thread where it may block.
     pub(crate) async fn work<T: Send + 'static>(
         &self,
         work: impl FnOnce() -> T + Send + 'static,
@@ -269,13 +272,13 @@ impl Database {
         self.readers.check_open()
     }
 
-    /// The time, as the columns say it.
+    /// Returns the current time in milliseconds, as the columns store it.
     pub(crate) fn now(&self) -> i64 {
         to_column(self.clock.now().unix.0)
     }
 
-    /// Commits what was handed over, writes the log into the file and closes. Later calls, and
-    /// those that come too late meanwhile, fail with [`StoreError::Closed`].
+    /// Commits the queued writes, checkpoints the log and closes the database. Calls that come
+    /// later fail with [`StoreError::Closed`].
     pub(crate) async fn shut(&self) -> Result<(), StoreError> {
         let write_access = {
             let mut write_access = self
@@ -288,7 +291,7 @@ impl Database {
         // First the readers: a query in progress would keep the log from being emptied, and a
         // reader that is the last to close would leave the empty log behind.
         self.readers.close().await;
-        // Only now the writer has nothing more to wait for.
+        // Dropping the sender lets the writer finish.
         drop(write_access);
         match writer.take() {
             None => Ok(()),
@@ -297,32 +300,33 @@ impl Database {
     }
 }
 
-/// As it is said to others.
+/// Converts a quota for callers, to whom [`u64::MAX`] is reported as no quota.
 fn shown(ceiling: Option<u64>) -> Option<u64> {
     ceiling.filter(|bytes| *bytes < u64::MAX)
 }
 
-// A topic with more room than when its horizon moved gets back what others still have.
+// Resets a topic's horizon after its quota was raised, so that it fetches the old events that other
+// members still have.
 const LET_BACK: [&str; 2] = [
     "DELETE FROM spared WHERE topic = ?1",
     "UPDATE topic_totals SET horizon = 0, counted_until = 0, swept_until = 0, spared_bytes = 0
     WHERE topic = ?1",
 ];
 
-/// The topics that have a horizon, and whether it was moved for a lower ceiling than `?1`.
+/// Selects the topics that have a horizon, each with whether a quota lower than `?1` moved it.
 const MOVED: &str = "SELECT topic, horizon_ceiling < ?1 FROM topic_totals WHERE horizon > 0";
 
 const HORIZONS: &str =
     "SELECT totals.topic, totals.horizon FROM topic_totals totals WHERE totals.horizon > 0";
 
-/// The writer's connection, to a file with the known schema.
+/// Opens the writer's connection, and migrates the file to the current schema.
 fn prepared(path: &Path, options: OpenOptions) -> Result<Connection, StoreError> {
     let mut conn = connection::writer(path).map_err(sqlite_error)?;
     let found = migrations::check(migrations::header(&conn).map_err(sqlite_error)?)?;
     if (1..migrations::known()).contains(&found) {
         backup::make(&conn, path, found)?;
     }
-    // Kept in the file's header; for one that has it already, nothing is written.
+    // The mode is stored in the file's header. Setting it again writes nothing.
     conn.pragma_update(None, "journal_mode", "WAL")
         .map_err(sqlite_error)?;
     if found < migrations::known() {
@@ -348,7 +352,7 @@ fn let_back(conn: &mut Connection, ceiling: u64, exempts_private: bool) -> rusql
     transaction.commit()
 }
 
-/// Records from when on topics keep what was written.
+/// Loads each topic's horizon into the sync sets.
 fn record_horizons(conn: &Connection, sets: &SyncSets) -> rusqlite::Result<()> {
     let read = |row: &Row<'_>| Ok((TopicId(row.get(0)?), UnixMs(number(row, 1)?)));
     for (topic, horizon) in sql::rows(conn, HORIZONS, [], read)? {
@@ -357,7 +361,8 @@ fn record_horizons(conn: &Connection, sets: &SyncSets) -> rusqlite::Result<()> {
     Ok(())
 }
 
-/// Readers of a file that has the known schema, or one that can be read as that.
+/// Opens readers for a file that has the current schema, or an earlier one that temporary tables
+/// can make up for.
 async fn checked_readers(path: &Path) -> Result<Readers, StoreError> {
     let readers = Readers::new(path, false, &[]);
     let found = migrations::check(readers.read(migrations::header).await?)?;

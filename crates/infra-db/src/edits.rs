@@ -1,7 +1,7 @@
-//! Edits: the texts that authors gave their own posts later.
+//! The queries for edits of posts.
 //!
-//! Owns which edit counts: the latest by the author of the post that was not deleted. Must never
-//! let the text of somebody else pass for the author's.
+//! The edit that counts is the latest one by the post's author that is neither deleted nor expired.
+//! Must never show somebody else's text as the author's.
 
 use std::collections::HashMap;
 
@@ -14,7 +14,7 @@ use crate::{
     sql,
 };
 
-/// Whether `c`, a row of `edits`, still counts at a time in milliseconds.
+/// Tests that `c`, a row of `edits`, is neither deleted nor expired at the time `$now`.
 macro_rules! stands {
     ($now:literal) => {
         concat!(

@@ -1,9 +1,9 @@
-//! The tables as SeaORM sees them, and how its queries are run.
+//! The SeaORM entities, and the function that runs their queries.
 //!
-//! Owns one entity for each table that is read row by row. SeaORM writes the statement and makes the
-//! models; the connection is that of all other statements. Its own driver would keep a connection for
-//! itself, and write each statement with its values into the log. Must never leave this crate;
-//! `convert` turns models into the domain's types.
+//! Each table that is read row by row has an entity. SeaORM builds the statement and the models,
+//! but the statement runs on our own connections. SeaORM's driver would need a connection of its
+//! own, and would log each statement with its values. Entities must never leave this crate;
+//! `convert` turns them into the domain's types.
 
 pub(crate) mod dht_node;
 pub(crate) mod known_peer;
@@ -37,7 +37,7 @@ fn parameter(value: Value) -> rusqlite::Result<types::Value> {
         Value::Bytes(Some(bytes)) => bytes.into(),
         Value::String(Some(text)) => text.into(),
         Value::BigInt(Some(number)) => number.into(),
-        // What `limit` takes.
+        // SeaORM passes the value of `limit` in this form.
         Value::BigUnsigned(Some(number)) => to_column(number).into(),
         other => {
             let cause = format!("no query has a parameter such as {other:?}");

@@ -1,7 +1,8 @@
-//! Which events are to be erased.
+//! Selects the events that are to be erased.
 //!
-//! Owns the queue of deleted events, and the queries for what is due. `writer::erasing` erases. Must never select an event
-//! that has no end of its own and that its author has not deleted, except in the copy for a backup.
+//! Owns the queue of deleted events and the queries for those that are due; `writer::erasing`
+//! erases them. Must never select an event that has neither expired nor been deleted by its author,
+//! except in the copy for a backup.
 
 use kukuri_domain::{
     AuthorId, EventId, SignedEvent, TopicId, UnixMs, entry::EntryRank, limits::EVENT_FUTURE_MS_MAX,
@@ -16,7 +17,8 @@ use crate::{
     sql,
 };
 
-/// Events of each sort in one transaction, for which a local post may have to wait. A post takes about 3 ms.
+/// The most events of each category that one transaction erases. A local post may have to wait for
+/// that transaction, and erasing one post takes about 3 ms.
 pub(crate) const BATCH: u32 = 32;
 
 /// Whether the event in `e` was erased. See `SignedEvent::is_erased`.
@@ -28,7 +30,8 @@ macro_rules! is_erased {
 
 pub(crate) use is_erased;
 
-/// Whether the event in `e` has one of the `ERASABLE_KINDS`, in the words of the index `events_expiring`.
+/// Tests whether the event `e` has one of the `ERASABLE_KINDS`. It repeats the condition of the
+/// index `events_expiring`, so that SQLite uses the index.
 macro_rules! is_erasable {
     () => {
         concat!(
@@ -71,8 +74,9 @@ const QUEUE_WRITE: &str = "
 
 const DEQUEUE: &str = "DELETE FROM erase_queue WHERE topic = ?1 AND id = ?2";
 
-// A row that was queued after the present was queued under another clock, and waits no longer. A write to an entry
-// that was queued long before its end waits for a second clock.
+// Selects the queued events that are due. If `queued_at` lies in the future, the clock has been set
+// back since, and the row does not wait any longer. A write to an entry that was queued long before
+// its end is erased only when a second clock confirms that end.
 const DELETED: &str = concat!(
     "
     SELECT e.* FROM erase_queue q CROSS JOIN events e ON e.id = q.id
@@ -110,7 +114,8 @@ const HOLDERS: &str = concat!(
     "WHERE e.id = ?1"
 );
 
-// These three go through the queue, which has the deleted messages of some minutes, and the values of up to 30 days.
+// The next three statements scan the whole queue. It is small: it holds the deleted messages of a
+// few minutes, and the values of up to 30 days.
 const DELETERS: &str = "SELECT DISTINCT topic, author FROM erase_queue WHERE NOT is_own";
 const SPARE: &str = "
     INSERT OR IGNORE INTO spared_deletions (topic, id)
@@ -150,7 +155,7 @@ const PARTS: &str = concat!("
 #[cfg(test)]
 pub(crate) const QUERIES: &[&str] = &[QUEUE, DELETED, EXPIRED, REPLACED, HOLDERS, PARTS, SPARED];
 
-/// What a batch is chosen from.
+/// The criteria by which a batch is selected.
 #[derive(Clone)]
 pub(crate) enum Selection {
     /// See `Erasing::erase_ended`.
@@ -169,9 +174,9 @@ pub(crate) enum Selection {
 /// The events of one transaction. An event may be in it twice.
 #[derive(Default)]
 pub(crate) struct Batch {
-    /// These keep their rows.
+    /// Events whose content is erased, but whose rows stay.
     pub(crate) deleted: Vec<SignedEvent>,
-    /// These lose their rows in a topic.
+    /// Events that are removed from the given topic altogether.
     pub(crate) removed: Vec<(TopicId, SignedEvent)>,
 }
 
@@ -193,7 +198,8 @@ impl Batch {
                 prefix,
                 until,
             } => {
-                // No text has this byte.
+                // The byte 0xff does not occur in UTF-8, so this sorts after every key with the
+                // prefix.
                 let end = [prefix.as_bytes(), &[0xff]].concat();
                 let values = params![topic.0, prefix.as_bytes(), end, to_column(until.0), BATCH];
                 let read = |row: &Row<'_>| Ok((*topic, signed_event(row)?));
@@ -203,7 +209,8 @@ impl Batch {
         Ok(batch)
     }
 
-    /// The next events that a backup leaves out, whenever they end.
+    /// Selects the next events that a backup leaves out, including those whose end is still to
+    /// come.
     pub(crate) fn select_for_backup(conn: &Connection) -> rusqlite::Result<Self> {
         let mut batch = Self {
             deleted: list_deleted(conn, UnixMs(u64::MAX), None)?,
@@ -235,7 +242,7 @@ impl Batch {
     }
 }
 
-/// Queues an event of `author`, if the topic holds it and a deletion that ends it.
+/// Queues an event of `author` for erasing, if the topic holds both the event and its deletion.
 pub(crate) fn queue(
     conn: &Connection,
     (topic, id): (TopicId, EventId),
@@ -305,7 +312,7 @@ pub(crate) fn list_holders(conn: &Connection, id: EventId) -> rusqlite::Result<V
     sql::rows(conn, HOLDERS, [id.0], |row| row.get(0).map(TopicId))
 }
 
-/// The next posts, edits and reactions that have an end. It reads every schema.
+/// Lists the next posts, edits and reactions that have an expiration. It works on every schema.
 pub(crate) fn list_ending_messages(conn: &Connection) -> rusqlite::Result<Vec<SignedEvent>> {
     list_expired(conn, UnixMs(u64::MAX), SignedEvent::is_message_part)
 }
@@ -330,7 +337,7 @@ fn list_expired(
 ) -> rusqlite::Result<Vec<SignedEvent>> {
     let mut statement = conn.prepare_cached(EXPIRED)?;
     let events = statement.query_map([to_column(until.0)], signed_event)?;
-    // SQL takes a tag that is no number for a time long ago, so the event itself decides.
+    // The SQL reads a non-numeric tag as time 0, so check each event again.
     let stays = |event: &SignedEvent| !event.has_expired(until) || !is_meant(event);
     let events = events.filter(|event| !event.as_ref().is_ok_and(stays));
     events.take(BATCH as usize).collect()

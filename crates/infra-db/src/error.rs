@@ -1,7 +1,7 @@
-//! What a failure of SQLite means to a caller.
+//! Converts SQLite's failures into errors that a caller can act on.
 //!
-//! Owns the one table from SQLite's result codes to `StoreError`. Must never hide the cause:
-//! the error of rusqlite stays the source.
+//! Owns the mapping from SQLite's result codes to `StoreError`. Must never hide the cause:
+//! rusqlite's error stays the source.
 
 use std::{io, path::Path, sync::Arc};
 
@@ -17,12 +17,13 @@ const CORRUPT: i32 = 11;
 const FULL: i32 = 13;
 const CANTOPEN: i32 = 14;
 const NOTADB: i32 = 26;
-// Extended ones that say more than their primary code, an I/O error.
+// Extended result codes that are more specific than their primary code, `IOERR`.
 const IOERR_SHORT_READ: i32 = 522;
 const IOERR_SHMSIZE: i32 = 4_874;
 const IOERR_CORRUPTFS: i32 = 8_458;
 
-/// Sorts an error of SQLite. Several callers of one failed transaction share it.
+/// Classifies an error of SQLite. It takes an `Arc`, because the callers of a failed transaction
+/// share one error.
 pub(crate) fn sqlite_error(error: impl Into<Arc<rusqlite::Error>>) -> StoreError {
     use rusqlite::Error;
 
@@ -39,7 +40,8 @@ pub(crate) fn sqlite_error(error: impl Into<Arc<rusqlite::Error>>) -> StoreError
     variant(Box::new(error))
 }
 
-/// Sorts an error of writing to the database at `path`. Several callers share it.
+/// Classifies an error from writing to the database at `path`. After an I/O error, it tests whether
+/// the disk is full.
 pub(crate) fn write_error(path: &Path, error: rusqlite::Error) -> WriteError {
     let is_of_the_disk = matches!(&error, rusqlite::Error::SqliteFailure(failure, _)
         if failure.extended_code & 0xff == IOERR);
@@ -48,16 +50,16 @@ pub(crate) fn write_error(path: &Path, error: rusqlite::Error) -> WriteError {
     WriteError { error, is_full }
 }
 
-/// Why a group of changes was not written.
+/// The reason why a batch of changes was not written.
 #[derive(Debug)]
 pub(crate) struct WriteError {
     error: Arc<rusqlite::Error>,
-    /// Whether there is no room, though SQLite does not say so.
+    /// Whether the disk is full although SQLite reported another I/O error.
     is_full: bool,
 }
 
 impl WriteError {
-    /// As one of the callers is told.
+    /// Returns the error for one of the batch's callers.
     pub(crate) fn told(&self) -> StoreError {
         if self.is_full {
             StoreError::DiskFull(Box::new(self.error.clone()))
@@ -75,7 +77,7 @@ pub(crate) fn is_unwritable(error: &rusqlite::Error) -> bool {
     })
 }
 
-/// Sorts an error of the file system.
+/// Classifies an error of the file system.
 pub(crate) fn file_error(error: io::Error) -> StoreError {
     variant_of_io(error.kind())(Box::new(error))
 }

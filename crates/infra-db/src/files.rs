@@ -32,7 +32,8 @@ macro_rules! has_file_tag {
 
 pub(crate) use has_file_tag;
 
-/// The uses that meet a condition and have not expired at `?1`. [`Values`] decides when that of an entry ends.
+/// Selects the file uses that meet a condition and have not expired at `?1`. For entries,
+/// [`Values`] decides instead when a use ends.
 macro_rules! uses {
     ($condition:literal) => {
         concat!(
@@ -113,7 +114,8 @@ fn of_file(
     Ok(uses)
 }
 
-/// Whether a post names the file in any circle that its topic has or had. Its deletion may be in another of these.
+/// Returns whether an undeleted post names the file in any present or former circle topic of its
+/// topic. The deletion of a post may be stored in another of these topics than the post.
 fn is_in_a_circle(
     conn: &Connection,
     FileKey { topic, file }: FileKey,
@@ -133,7 +135,8 @@ fn is_in_a_circle(
     Ok(false)
 }
 
-/// The first `limit` uses of a query that are not those of ended values.
+/// Returns the first `limit` uses that a query finds, skipping values that have left their key's
+/// history.
 fn judged(
     conn: &Connection,
     query: &str,
@@ -179,7 +182,7 @@ pub(crate) fn photos(conn: &Connection, now: i64) -> rusqlite::Result<Vec<(Topic
     sql::rows(conn, PHOTOS, [now], read)
 }
 
-/// The files of an event. It is read only if [`has_file_tag`] was true of it.
+/// Returns the files that an event names. The event is read only if [`has_file_tag`] matched it.
 pub(crate) fn of_event(
     conn: &Connection,
     id: EventId,

@@ -1,7 +1,8 @@
-//! When the first event of each author came for a topic.
+//! Records when each author's first event arrived in a topic.
 //!
-//! A public topic spares its authors in this order. Must never forget an author who still has a post or
-//! a profile, and never keep one who has none: throw-away keys would fill the table.
+//! When a public topic exceeds its quota, it spares its authors in this order. Must never forget an
+//! author who still has a post or a profile, and never keep one who has neither, because throw-away
+//! keys would fill the table.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +11,7 @@ use rusqlite::{Connection, params};
 
 use crate::{convert::to_column, sql};
 
-// For a known author it changes no page.
+// For a known author, this statement writes nothing unless the new time is earlier.
 const RECORD: &str = "
     INSERT OR FAIL INTO first_seen (topic, author, at) VALUES (?1, ?2, ?3)
     ON CONFLICT (topic, author) DO UPDATE SET at = excluded.at WHERE excluded.at < at";
@@ -52,7 +53,7 @@ pub(crate) fn forget_gone(
     Ok(())
 }
 
-/// Follows the events of an author into another topic.
+/// Moves an author's row to another topic, to which their events have been moved.
 pub(crate) fn move_to(
     conn: &Connection,
     from: TopicId,

@@ -1,7 +1,6 @@
-//! Private topics: what the profile keeps of them, as read and as handed to the writer.
+//! Reads the stored state of private topics, and passes changes to the writer.
 //!
-//! Owns the queries. Must never write a secret that is not sealed, nor one without the statement to
-//! which it belongs.
+//! Must never write a secret unsealed, nor without the statement to which it belongs.
 
 use kukuri_domain::{EventId, SignedEvent, TopicId, VerifiedEvent, topic::GroupId};
 use kukuri_ports::{
@@ -37,7 +36,7 @@ pub(crate) struct SealedSecret {
     pub(crate) sealed: [u8; SEALED_BYTES],
 }
 
-/// What the file has of a private topic.
+/// The stored state of a private topic.
 struct Kept {
     group: GroupId,
     statements: Vec<SignedEvent>,
@@ -52,13 +51,14 @@ pub(crate) fn holds_private_events(conn: &Connection, topic: TopicId) -> rusqlit
 }
 
 impl Database {
-    /// Takes the profile's database key, without which secrets of private topics can be neither read
-    /// nor written. Everything else works without it. A second key changes nothing.
+    /// Sets the profile's database key, which is needed only to read or write the secrets of
+    /// private topics. A second call has no effect.
     pub fn unlock(&self, key: &SecretBytes) {
         self.sealer.get_or_init(|| Sealer::new(key));
     }
 
-    /// Checks the signatures, where that holds up nobody: a newcomer gets thousands at once.
+    /// Verifies the signatures on a worker thread, because a newcomer receives thousands of
+    /// statements at once.
     async fn verified(
         &self,
         statements: Vec<SignedEvent>,
@@ -71,7 +71,8 @@ impl Database {
     pub(crate) async fn write_group(&self, change: GroupChange) -> Result<bool, StoreError> {
         let group = change.group;
         let topic = change.group.local_id();
-        // Only erasing removes statements, and nobody changes a topic that is being erased.
+        // This check cannot go stale: only erasing removes statements, and nobody changes a topic
+        // that is being erased.
         let needed = change.needed();
         if !self.read(move |conn| have(conn, topic, &needed)).await? {
             let cause = "a secret came without the statement to which it belongs";
@@ -168,7 +169,7 @@ pub(crate) fn secret_names(
     Ok(names)
 }
 
-/// A secret in the clear.
+/// Unseals a secret.
 ///
 /// # Errors
 /// [`StoreError::Corrupt`] if another key sealed it.
@@ -183,7 +184,7 @@ pub(crate) fn opened(
     Ok(GroupSecret { name, bytes })
 }
 
-/// Whether these are statements of the topic.
+/// Returns whether all of these ids are statements of the topic.
 fn have(conn: &Connection, topic: TopicId, ids: &[EventId]) -> rusqlite::Result<bool> {
     for id in ids {
         if sql::first(conn, HAS, [topic.0, id.0], |_| Ok(()))?.is_none() {
@@ -194,7 +195,7 @@ fn have(conn: &Connection, topic: TopicId, ids: &[EventId]) -> rusqlite::Result<
 }
 
 fn all(conn: &Connection) -> rusqlite::Result<Vec<Kept>> {
-    // All as of one moment: a secret and its statement are never apart.
+    // Read in one transaction, so that a secret is never seen without its statement.
     let moment = conn.unchecked_transaction()?;
     let groups = sql::rows(&moment, GROUPS, [], |row| row.get(0).map(GroupId))?;
     groups

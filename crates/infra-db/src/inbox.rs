@@ -1,7 +1,7 @@
-//! What others wrote for a reader: answers to their posts, quotes of them, and reactions.
+//! The queries for the inbox: replies to the reader's posts, quotes of them, and reactions.
 //!
-//! Owns the queries from the reader's posts to what refers to them, so that nothing has to be recorded for
-//! each event. Must never show what a page of the topic would leave out.
+//! The queries start from the reader's posts and look up what refers to them, so the writer need
+//! not record anything for the inbox. Must never show a post that the topic's own pages would hide.
 
 use std::{cmp::Reverse, collections::BTreeSet};
 
@@ -18,11 +18,12 @@ use crate::{
     sql,
 };
 
-/// A second after all events, whose milliseconds are still a number of SQLite.
+/// A time in seconds that is later than any event, and still fits SQLite's integers as
+/// milliseconds.
 const END_SECS: i64 = 1 << 50;
 
-/// Answers in threads in which the reader wrote, newest first, each with whether it is for them: it is
-/// in a thread that they began, or names them.
+/// Selects the replies in threads in which the reader has written, newest first. The last column
+/// says whether a reply belongs in the inbox: the reader began its thread, or it names the reader.
 pub(crate) const ANSWERS: &str = "
     WITH threads AS MATERIALIZED (
         SELECT DISTINCT COALESCE(
@@ -50,8 +51,9 @@ pub(crate) const ANSWERS: &str = "
         ON t.topic = ?1 AND t.created_at = n.created_at AND t.ms = n.ms AND t.id = n.id
     ORDER BY n.created_at DESC, n.ms DESC, n.id DESC";
 
-/// Posts of the reader by the latest reaction, with its author and content: SQLite takes these from the row with
-/// the maximum (https://www.sqlite.org/lang_select.html#bareagg).
+/// Selects the reader's posts in the order of their latest reaction, with that reaction's author
+/// and content. SQLite takes these columns from the row with the maximum
+/// (https://www.sqlite.org/lang_select.html#bareagg).
 pub(crate) const REACTIONS: &str = "
     SELECT r.target, MAX(r.created_at * 1000 + r.ms) AS at, r.author, COUNT(DISTINCT r.author) - 1,
         r.content
@@ -90,7 +92,7 @@ pub(crate) const QUOTES: &str = "
     ORDER BY q.created_at DESC, q.ms DESC, q.id DESC
     LIMIT ?7";
 
-/// Those of the events that the reader wrote.
+/// Selects the events among the given ids that the reader wrote.
 pub(crate) const OWN: &str = "
     SELECT e.id FROM json_each(?1) wanted
     CROSS JOIN events e ON e.id = unhex(wanted.value)
@@ -127,7 +129,7 @@ pub(crate) struct Wanted {
 }
 
 impl Wanted {
-    /// The position before which everything is looked for.
+    /// Returns the position before which the page begins.
     fn end(&self) -> Mark {
         match self.before {
             Some(before) => (
@@ -139,8 +141,8 @@ impl Wanted {
         }
     }
 
-    /// What a statement finds before `end`, the newest first. Of the reader's own posts it looks at 3,000
-    /// at most: they may have written for years.
+    /// Runs one of the inbox's statements for the items before `end`, newest first. The statements
+    /// consider at most 3,000 of the reader's posts, since the reader may have written for years.
     fn page<T>(
         &self,
         conn: &Connection,
@@ -154,7 +156,7 @@ impl Wanted {
         sql::rows(conn, sql, values, read)
     }
 
-    /// Looks through the answers, the newest first, until enough are for the reader.
+    /// Reads replies, newest first, until it has found enough that belong in the inbox.
     fn answers(&self, conn: &Connection, topic: TopicId) -> rusqlite::Result<Vec<Found>> {
         let mut end = self.end();
         let mut limit = self.limit.saturating_mul(2);
@@ -226,8 +228,8 @@ pub(crate) fn inbox(
         reacted,
     } in found
     {
-        // One that has expired meanwhile. No post is there twice: answers are of others, and reactions to
-        // own posts.
+        // The post has expired in the meantime. No post is needed twice, because replies are other
+        // people's posts, while reactions refer to the reader's.
         let Some(post) = posts.remove(&(topic, post)) else {
             continue;
         };
@@ -266,7 +268,7 @@ fn parent(post: &StoredPost) -> Option<EventId> {
     }
 }
 
-/// Those posts of the reader that these answer.
+/// Returns the reader's own posts among those to which `posts` reply.
 fn own_parents<'a>(
     conn: &Connection,
     posts: impl Iterator<Item = &'a StoredPost>,

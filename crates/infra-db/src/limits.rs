@@ -1,7 +1,7 @@
-//! The topics that have hard limits, and what they refuse.
+//! Enforces the hard limits of topics.
 //!
-//! Owns whether each is full. The writer asks before every transaction, so a limit is passed by one
-//! transaction at most. Must never refuse an event of the user.
+//! Tracks whether each limited topic is full. The writer checks before every transaction, so a
+//! topic exceeds a limit by one transaction at most. Must never refuse the user's own events.
 
 use std::{
     collections::HashMap,
@@ -70,7 +70,7 @@ impl TopicLimits {
         self.topics().contains_key(&topic)
     }
 
-    /// Removes those of a peer's events that the topic does not take.
+    /// Removes from a peer's `events` those that the topic's limits refuse.
     ///
     /// # Errors
     /// [`StoreError::Flooded`].
@@ -86,7 +86,7 @@ impl TopicLimits {
             return Ok(());
         };
         let is_own = |event: &VerifiedEvent| Some(event.author()) == user;
-        // A label may end the flood.
+        // Always admit a moderator's label, because it may end the flood.
         let passes = |event: &VerifiedEvent| is_own(event) || event.circle().is_some();
         if limits.is_flooded(ceiling, sizes.recent_bytes) && !events.iter().all(passes) {
             return Err(StoreError::Flooded);

@@ -1,7 +1,7 @@
 //! The schema and its versions.
 //!
-//! Owns the list of migrations, each with the SQL of its day, forward only. Must never change a
-//! migration that was released, and never touch a file whose schema it does not know.
+//! Owns the list of migrations, which run forward only. Must never change a released migration, nor
+//! touch a file whose schema it does not know.
 
 mod earlier;
 mod m0001_events;
@@ -93,7 +93,8 @@ const HEADER: &str = "
     SELECT application_id, user_version, (SELECT COUNT(*) FROM sqlite_schema)
     FROM pragma_application_id, pragma_user_version";
 
-/// What [`check`] looks at: whose file it is, its schema, and how many tables it has.
+/// The input of [`check`]: the file's application id, its schema version, and the number of objects
+/// in its schema.
 pub(crate) type Header = (i64, i64, i64);
 
 pub(crate) fn header(conn: &Connection) -> rusqlite::Result<Header> {
@@ -129,11 +130,10 @@ pub(crate) fn migrate(conn: &mut Connection) -> Result<(), StoreError> {
     })
 }
 
-/// What a connection that only reads a file of an earlier schema has to make for itself, so that
-/// everything else is found as in the known one. `None` where the file has to be brought up to date
-/// first.
+/// Returns the SQL for the temporary tables and views with which a read-only connection makes a
+/// file of an earlier schema look current. `None` if the file must be migrated first.
 pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
-    // The newest first: an older file lacks a longer start of the list.
+    // Newest first, so that a file of any earlier schema lacks a prefix of this list.
     const ADDED: &[&str] = &[
         m0022_spared_deletions::EMPTY,
         m0021_own_events_by_time::VIEW,

@@ -77,7 +77,7 @@ impl NamesFile {
         let mut lines = String::new();
         for named in names {
             if !known.contains(&named) {
-                // The break comes first, to end a line that was cut short.
+                // Write the line break first, to end a line that a crash cut short.
                 write!(lines, "\n{} {}", named.0, named.1.as_str()).expect("a text takes all");
                 known.push(named);
             }
@@ -133,7 +133,7 @@ pub(crate) fn named(row: &Row<'_>, column: usize) -> rusqlite::Result<(TopicId, 
     Ok((TopicId(row.get(column)?), name))
 }
 
-/// The founders' names, and then the [`private_names`].
+/// Returns the names with which the private topics were founded, and then the [`private_names`].
 fn all_names(conn: &Connection) -> rusqlite::Result<Vec<(TopicId, TopicName)>> {
     let founds = sql::rows(conn, FOUNDS, [], signed_event)?.into_iter();
     let founded = founds.filter_map(|found| {

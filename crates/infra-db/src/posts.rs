@@ -1,8 +1,8 @@
-//! Posts as a reader sees them: pages, threads, and what stands beside a post.
+//! The queries for posts as a reader sees them: pages, threads, and each post's details.
 //!
-//! Owns the queries over what was said about posts. A page is one statement, and five more for
-//! all of its posts together: names, answers, reactions, edits, bookmarks. Must never count without a bound: a
-//! stranger may answer or react as often as they like.
+//! A page takes one statement, plus five for the details of all its posts: names, replies,
+//! reactions, edits and bookmarks. Must never count without a limit, because a stranger may reply
+//! or react any number of times.
 
 use std::{
     collections::{BTreeSet, HashMap},
@@ -27,7 +27,7 @@ use crate::{
     quotes, sql,
 };
 
-/// After every event.
+/// A position after every event.
 const END: EventOrder = EventOrder {
     created_at: u64::MAX,
     ms: u16::MAX,
@@ -36,8 +36,9 @@ const END: EventOrder = EventOrder {
 
 // Muted authors are left out of pages and threads. A deleted root stays while it has answers.
 
-/// Whether `t` is asked for: all posts, or those that do not stand in a thread only. An answer
-/// whose first post has expired does not, also while that post is still stored.
+/// Tests whether the post `t` belongs on the page. `?7` is 2 for all posts, and 1 to leave out the
+/// replies that are shown only in their threads. A reply whose root has expired is always included,
+/// even while the root is still stored.
 macro_rules! is_asked_for {
     () => {
         concat!(
@@ -215,13 +216,13 @@ pub(crate) const REACTIONS: &str = "
     ORDER BY r.content, r.author
     LIMIT ?3";
 
-/// Those of the posts that have any reaction.
+/// Selects the posts among the given ids that have any reaction.
 pub(crate) const REACTED: &str = "
     SELECT wanted.value FROM json_each(?2) wanted
     WHERE EXISTS (SELECT 1 FROM reactions r
         WHERE r.topic = ?1 AND r.target = unhex(wanted.value))";
 
-/// What reactions and edits are about.
+/// Selects the posts to which the given reactions and edits refer.
 pub(crate) const TARGETS: &str = "
     SELECT r.target FROM json_each(?2) wanted
     CROSS JOIN reactions r INDEXED BY reactions_by_id
@@ -247,7 +248,7 @@ pub(crate) const ALL_NAMES: &str = "
     ORDER BY p.at DESC
     LIMIT ?1";
 
-/// Who looks at a topic, and when.
+/// The context of a query: the topic, the reader and the current time.
 #[derive(Clone, Copy)]
 pub(crate) struct View {
     pub(crate) topic: TopicId,
@@ -321,7 +322,7 @@ impl View {
     ) -> rusqlite::Result<Vec<StoredPost>> {
         let (created_at, ms, id) = position_of(from);
         let deleted_after = self.now.saturating_sub(to_column(DELETED_SHOWN_MS));
-        // Also the answers in threads.
+        // Include the replies in threads.
         let is_post_max = 2_i32;
         let values = params![
             self.topic.0,
@@ -362,7 +363,7 @@ impl View {
         self.with_surroundings(conn, sql::rows(conn, BY_ID, values, post)?)
     }
 
-    /// The same without what they quote.
+    /// Loads posts by id, without the posts that they quote.
     pub(crate) fn of_ids_alone(
         self,
         conn: &Connection,
@@ -385,7 +386,7 @@ impl View {
         self.with_surroundings(conn, sql::rows(conn, WITHIN, values, post)?)
     }
 
-    /// These posts with what stands beside them, and with what they quote.
+    /// Adds the details and the quoted posts to these posts.
     fn with_surroundings(
         self,
         conn: &Connection,
@@ -396,7 +397,7 @@ impl View {
         Ok(posts)
     }
 
-    /// These posts with what stands beside them.
+    /// Adds the details to these posts: replies, reactions, edits, bookmarks and names.
     fn with_details(
         self,
         conn: &Connection,
@@ -494,7 +495,8 @@ pub(crate) fn all_names(
     let read = |row: &Row<'_>| Ok((author_id(row)?, row.get(1)?));
     let mut names = sql::rows(conn, ALL_NAMES, [limit], read)?;
     let mut seen = BTreeSet::new();
-    // The latest comes first; an author who told several topics comes several times.
+    // An author has a row for each topic that holds their profile. Keep the first, which is the
+    // latest.
     names.retain(|(author, _)| seen.insert(*author));
     Ok(names)
 }
@@ -519,7 +521,7 @@ fn name_all(conn: &Connection, posts: &mut [StoredPost]) -> rusqlite::Result<()>
     Ok(())
 }
 
-/// What these authors call themselves, where that is known.
+/// Returns the profile names of these authors, where they are known.
 pub(crate) fn names_of(
     conn: &Connection,
     authors: BTreeSet<AuthorId>,
@@ -536,7 +538,8 @@ pub(crate) fn names_of(
     Ok(known.filter(|(_, name)| !name.is_empty()).collect())
 }
 
-/// A post of a row that [`stored_event`] reads, where the time of its deletion follows.
+/// Reads a post from a row that has the columns of [`stored_event`], followed by the time of its
+/// deletion.
 fn post(row: &Row<'_>) -> rusqlite::Result<StoredPost> {
     let stored = stored_event(row)?;
     let deleted_at: Option<i64> = row.get(EVENT_COLUMNS + 2)?;
@@ -554,7 +557,7 @@ fn post(row: &Row<'_>) -> rusqlite::Result<StoredPost> {
     })
 }
 
-/// What an author told about themselves.
+/// Reads an author's profile from a row.
 pub(crate) fn profile(row: &Row<'_>) -> rusqlite::Result<StoredProfile> {
     Ok(StoredProfile {
         profile: Profile {
@@ -565,14 +568,14 @@ pub(crate) fn profile(row: &Row<'_>) -> rusqlite::Result<StoredProfile> {
     })
 }
 
-/// What was said, by whom, in which event.
+/// A reaction's content, author and event id.
 type Reaction = (String, AuthorId, EventId);
 
 fn reaction(row: &Row<'_>) -> rusqlite::Result<Reaction> {
     Ok((row.get(0)?, AuthorId(row.get(1)?), EventId(row.get(2)?)))
 }
 
-/// Reactions of the same content stand together.
+/// Counts the reactions by content. `found` must be sorted by content.
 fn counted(found: Vec<Reaction>, reader: AuthorId) -> Vec<ReactionCount> {
     let mut reactions: Vec<ReactionCount> = Vec::new();
     for (content, author, event) in found {

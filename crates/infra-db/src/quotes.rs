@@ -1,7 +1,7 @@
-//! Quoted posts, for the posts that quote them.
+//! Loads the posts that other posts quote.
 //!
-//! Must never show a post that is only in another topic, unless the quote brings it along: somebody
-//! who quotes an id may not have read the post.
+//! Must never show a post from another topic unless the quote embeds it, because somebody who
+//! quotes an id may not have been able to read that post.
 
 use std::collections::{BTreeSet, HashMap};
 
@@ -25,7 +25,7 @@ pub(crate) const TOPICS: &str = "
 
 pub(crate) const IS_MUTED: &str = "SELECT author FROM muted WHERE author = ?1";
 
-/// Adds to each post what it quotes.
+/// Adds the quoted post to each post that has a quote.
 pub(crate) fn add(view: View, conn: &Connection, posts: &mut [StoredPost]) -> rusqlite::Result<()> {
     let ids = posts.iter().filter_map(|post| post.event.quote());
     let ids: BTreeSet<EventId> = ids.map(|quote| quote.id).collect();
@@ -63,7 +63,8 @@ pub(crate) fn add(view: View, conn: &Connection, posts: &mut [StoredPost]) -> ru
     Ok(())
 }
 
-/// A post from another topic: as it stands there, if the reader has that topic.
+/// Loads a quoted post from another topic. It prefers the version stored in that topic, and falls
+/// back to the copy that the quote embeds.
 fn brought(
     view: View,
     conn: &Connection,
@@ -94,7 +95,8 @@ fn brought(
     })
 }
 
-/// A deletion outlives its post where old posts go.
+/// Searches all topics for the deletion, which may still be stored after the quota has removed the
+/// post.
 pub(crate) const DELETED: &str = "
     SELECT d.at FROM topic_totals totals
     CROSS JOIN deletions d ON d.topic = totals.topic AND d.target = ?1 AND d.author = ?2

@@ -1,8 +1,8 @@
-//! The connections that read.
+//! The pool of read-only connections.
 //!
-//! Owns how many there are, and that each runs on a thread where it may wait for the disk. Must
-//! never write, and never keep a connection from closing: each read gives its connection back, also
-//! when nobody waits for the answer any more.
+//! Limits their number, and runs each read on a thread where it may block on the disk. Must never
+//! write, nor keep a connection from closing: each read returns its connection, even if its caller
+//! has gone.
 
 use std::{
     path::{Path, PathBuf},
@@ -19,11 +19,11 @@ use crate::{
     threads::{THREADS, Threads},
 };
 
-/// Connections to one file, opened when they are needed first.
+/// The connections to one file, each opened on first use.
 pub(crate) struct Readers {
     file: Arc<File>,
     threads: Threads,
-    /// A permit for each connection that may read. Closed with the readers.
+    /// Holds one permit for each connection. `close` closes it.
     room: Arc<Semaphore>,
 }
 
@@ -31,15 +31,15 @@ struct File {
     path: PathBuf,
     /// Whether this process writes to it.
     has_writer: bool,
-    /// What each connection makes for itself, as SQL.
+    /// The SQL that creates each connection's temporary tables.
     tables: &'static [&'static str],
-    /// Connections that nobody reads with.
+    /// The connections that are not in use.
     idle: Mutex<Vec<Connection>>,
 }
 
 impl File {
     fn take(&self) -> rusqlite::Result<Connection> {
-        // A statement of its own: the lock is free while a connection is made.
+        // A separate statement, so that the lock is released before a new connection is opened.
         let idle = self.idle().pop();
         if let Some(conn) = idle {
             return Ok(conn);
@@ -61,7 +61,7 @@ impl File {
 }
 
 impl Readers {
-    /// `tables` are temporary ones that each connection makes for itself, as SQL.
+    /// Creates the pool. Each connection runs the SQL in `tables` to create its temporary tables.
     pub(crate) fn new(path: &Path, has_writer: bool, tables: &'static [&'static str]) -> Self {
         let file = File {
             path: path.to_owned(),
@@ -76,7 +76,7 @@ impl Readers {
         }
     }
 
-    /// What `read` finds. Waits while all connections are in use.
+    /// Runs `read` on a connection of the pool. Waits while all connections are in use.
     ///
     /// # Errors
     /// [`StoreError::Closed`] after [`Readers::close`], and what the database says.
@@ -91,14 +91,15 @@ impl Readers {
             let conn = file.take()?;
             let found = read(&conn);
             file.idle().push(conn);
-            // Not earlier: `close` waits for this, and expects the connection in its place.
+            // Release the permit last: `close` waits for it, and expects the connection back in the
+            // pool.
             drop(room);
             found
         });
         reading.await?.map_err(sqlite_error)
     }
 
-    /// What `work` returns, which takes its time but reads nothing.
+    /// Runs slow `work` that needs no connection.
     ///
     /// # Errors
     /// [`StoreError::Other`] if it panicked.
@@ -109,7 +110,7 @@ impl Readers {
         self.threads.run(work).await
     }
 
-    /// Fails if they were closed.
+    /// Fails if the pool has been closed.
     pub(crate) fn check_open(&self) -> Result<(), StoreError> {
         if self.room.is_closed() {
             Err(StoreError::Closed)
@@ -120,7 +121,8 @@ impl Readers {
 
     /// Closes all connections, after the reads in progress. Later reads fail.
     pub(crate) async fn close(&self) {
-        // With all permits taken, nobody reads. An error means that they were closed before.
+        // Once all permits are taken, no read is running. An error means that the pool is already
+        // closed.
         if let Ok(_all) = self.room.acquire_many(THREADS as u32).await {
             self.room.close();
             self.file.idle().clear();

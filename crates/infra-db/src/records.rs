@@ -27,7 +27,7 @@ pub(crate) fn read_bytes(conn: &Connection, name: &str) -> rusqlite::Result<Opti
     sql::first(conn, ONE, [name], |row| row.get(0))
 }
 
-/// Reads one record of the profile that the ports have given a key.
+/// Reads and decodes one record of the profile.
 pub(crate) fn read_value<T>(conn: &Connection, key: &RecordKey<T>) -> rusqlite::Result<Option<T>> {
     let stored = read_bytes(conn, key.name())?;
     key.decode_value(stored.as_deref()).map_err(sql::damaged)
@@ -45,7 +45,7 @@ pub(crate) fn list(
     Ok(rows.into_iter().collect())
 }
 
-/// Only the writer calls it, in its transaction.
+/// Applies changes to records. Only the writer calls this, inside its transaction.
 pub(crate) fn change(
     conn: &Connection,
     topic: Option<&TopicId>,

@@ -1,8 +1,7 @@
-//! Whether there is room for more.
+//! Checks whether the disk has room, by writing a trial file beside the database.
 //!
-//! Owns a trial beside the database: SQLite names a full disk, but takes a quota that is used up
-//! for any other trouble, and how much is free says nothing about a quota. Must never leave the file
-//! of the trial behind.
+//! SQLite recognises a full disk, but reports an exhausted disk quota as a generic I/O error, and
+//! the free space says nothing about such a quota. Must never leave the trial file behind.
 
 use std::{
     fs::OpenOptions,
@@ -17,7 +16,7 @@ use crate::{
     error::file_error,
 };
 
-/// As much as an event of the greatest size takes, in the log with all that is recorded about it.
+/// The room that the largest possible event takes in the write-ahead log, with all its index rows.
 const TRIAL_BYTES: usize = 512 * 1_024;
 
 /// Tries whether an event of the greatest size could be stored in the database at `path`.
@@ -38,7 +37,7 @@ pub fn check_room(path: &Path) -> Result<(), StoreError> {
 #[cfg(unix)]
 pub(crate) fn scarce_bytes(path: &Path) -> Option<u64> {
     const LOW_BYTES: u64 = 128 << 20;
-    // A disk that does not say what is free may have room.
+    // If the free space is unknown, assume that there is room.
     let disk = rustix::fs::statvfs(path).ok()?;
     Some(disk.f_bavail.saturating_mul(disk.f_frsize)).filter(|free| *free < LOW_BYTES)
 }
@@ -55,6 +54,6 @@ fn write_trial(path: &Path) -> io::Result<()> {
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
     let mut file = options.open(path)?;
     file.write_all(&vec![0; TRIAL_BYTES])?;
-    // Some file systems find out only now.
+    // Some file systems report a full disk only on sync.
     file.sync_all()
 }

@@ -33,7 +33,8 @@ use copy::OpenCopy;
 /// Events that are read at once.
 const BATCH_EVENTS: usize = 1_000;
 
-/// Unreadable rows of `events` in a row after which the rest of the table counts as lost.
+/// The number of consecutive unreadable rows of `events` after which the rest of the table counts
+/// as lost.
 const GAP_ROWS_MAX: u32 = 200_000;
 
 /// Reads a database that nobody has open, by way of a copy beside it. `key` is the profile's database key.
@@ -143,7 +144,7 @@ fn read_groups(tables: &mut Tables<'_>, events: &Events, sealer: &Sealer, salvag
 /// Reads tables around their damage.
 struct Tables<'a> {
     conn: &'a Connection,
-    /// Whether a row did not hold what the schema puts there.
+    /// Whether a row held a value that does not fit the schema.
     has_bad_rows: bool,
 }
 
@@ -268,7 +269,8 @@ fn known_peer(row: &Row<'_>) -> rusqlite::Result<(TopicId, KnownPeer)> {
     Ok((TopicId(row.get(0)?), known))
 }
 
-/// The changes that make the record of a whole file anew; none for another file.
+/// Returns the changes that rebuild the record of a complete file, or none if the file is
+/// incomplete.
 fn whole_file(row: &Row<'_>) -> rusqlite::Result<Vec<(FileKey, FileChange)>> {
     if row.get::<_, String>("status")? != "whole" {
         return Ok(Vec::new());

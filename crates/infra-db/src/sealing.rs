@@ -1,8 +1,8 @@
-//! Secrets of private topics as they are in the file.
+//! Seals the secrets of private topics for storage.
 //!
-//! Owns how they are sealed: XChaCha20-Poly1305 with the profile's database key, bound to the topic
-//! and the name of the secret, so that none passes for another. Must never give out what does not
-//! open.
+//! It uses XChaCha20-Poly1305 with the profile's database key. The topic and the secret's name are
+//! the associated data, so one secret cannot be swapped for another. Must never return a secret
+//! that fails authentication.
 
 use chacha20poly1305::{AeadInOut as _, KeyInit as _, Tag, XChaCha20Poly1305, XNonce};
 use kukuri_domain::topic::GroupId;
@@ -66,7 +66,7 @@ impl Sealer {
         let bound_to = bound_to(group, name);
         self.0
             .decrypt_inout_detached(&nonce, &bound_to, secret.as_mut_slice().into(), &tag)
-            // There is one way to fail.
+            // The cipher's error carries no detail.
             .ok()?;
         Some(SecretBytes::new(*secret))
     }

@@ -1,8 +1,8 @@
-//! Searching: the index, and what it does not know yet.
+//! Searches posts, both in the index and in the queue of posts that are not indexed yet.
 //!
-//! Owns the way from a query to posts. Must never trust the index alone: it says which posts may
-//! match, and their texts decide. The queue is read before the index, so that a post which moves
-//! from one to the other meanwhile is seen twice rather than never.
+//! Must never trust the index alone: it yields candidates, whose texts are then checked. The queue
+//! is read before the index, so a post that moves from one to the other meanwhile is seen twice
+//! rather than missed.
 
 use std::{cmp::Reverse, collections::BTreeMap, ops::Range, sync::Arc};
 
@@ -23,11 +23,10 @@ use crate::{
     sql, terms,
 };
 
-/// Posts of the queue that are looked through at a time, and greatest number that the index is
-/// asked for at a time.
+/// The most posts that one statement reads from the queue or the index.
 const PAGE: u32 = 1_000;
 
-/// Whether the author of `e` gave it another text, which is then found instead.
+/// Tests whether the author has edited the post `e`. The search then uses the edit's text instead.
 macro_rules! is_edited {
     ($topic:literal, $now:literal) => {
         concat!(
@@ -83,7 +82,7 @@ pub(crate) const INDEXED: &str = concat!(
     LIMIT ?3"
 );
 
-/// The edited posts among those that these edits are about, with the texts that they have now.
+/// Selects the posts to which the given edits refer, with their current texts.
 pub(crate) const EDITED: &str = concat!(
     "
     SELECT e.created_at, e.ms, e.id, c.topic, x.content, 0, e.kind, ",
@@ -122,13 +121,13 @@ pub(crate) const EDITED_WITH_FILES: &str = concat!(
 pub(crate) const WAITING: &str = "
     SELECT COALESCE((SELECT MAX(seq) FROM unindexed) - (SELECT MIN(seq) FROM unindexed) + 1, 0)";
 
-/// Where a post stands in a list of what was found, newest first.
+/// The sort key of a search result, newest first.
 type Rank = (Reverse<EventOrder>, TopicId);
 
-/// Where the words of a query stand in a text.
+/// The byte ranges at which the query's words occur in a text.
 type Matches = Vec<Range<usize>>;
 
-/// The best of what was found, up to a number.
+/// The best results so far, up to a limit.
 struct Best {
     found: BTreeMap<Rank, Matches>,
     limit: usize,
@@ -145,7 +144,7 @@ impl Best {
     }
 }
 
-/// What is looked for.
+/// The parameters of a search.
 struct Wanted {
     topics: Vec<TopicId>,
     query: SearchQuery,
@@ -164,10 +163,10 @@ struct Text {
     kind: u16,
 }
 
-/// What a look at a page of texts came to.
+/// The result of searching one page of texts.
 struct Looked {
     found: Vec<(Rank, Matches)>,
-    /// The position of the last text; `None` if none may follow.
+    /// The position of the page's last text, or `None` if this was the last page.
     last: Option<i64>,
 }
 
@@ -180,7 +179,8 @@ impl Wanted {
         self.look_at(conn, texts, PAGE)
     }
 
-    /// Looks through the texts that the index gives for a question, from a position downwards.
+    /// Searches the texts that the index returns for the FTS5 query `question`, from the position
+    /// `from` backwards.
     fn look_at_indexed(
         &self,
         conn: &Connection,
@@ -205,8 +205,8 @@ impl Wanted {
         self.look_at(conn, texts, PAGE)
     }
 
-    /// What matches among a page of texts: posts by themselves, and those that an edit is about, if
-    /// what they say now matches.
+    /// Finds the matches in a page of texts. A post matches by its own text. For an edit, the
+    /// edited post matches if its current text does.
     fn look_at(&self, conn: &Connection, texts: Vec<Text>, page: u32) -> rusqlite::Result<Looked> {
         let is_full = texts.len() >= page as usize;
         let last = texts.last().map(|text| text.at).filter(|_| is_full);
@@ -225,12 +225,13 @@ impl Wanted {
         Ok(Looked { found, last })
     }
 
-    /// Whether an edit may be why its post is found.
+    /// Returns whether an edit is in one of the searched topics and matches the query.
     fn is_wanted_edit(&self, edit: &Text) -> bool {
         self.topics.contains(&edit.topic) && self.query.find(&edit.content).is_some()
     }
 
-    /// Where a post stands, if it matches. What it quotes is found where that was written.
+    /// Returns the rank and the matches of a post, if it matches. Quoted text is not searched; it
+    /// is found in the original post.
     fn ranked(&self, post: &Text) -> Option<(Rank, Matches)> {
         let is_asked_for = self.topics.contains(&post.topic)
             && self.before.is_none_or(|before| post.order < before);
@@ -241,8 +242,7 @@ impl Wanted {
 }
 
 impl Database {
-    /// See `Timeline::search`. Goes to a reader page by page, so that a search that nobody waits for
-    /// any more ends.
+    /// See `Timeline::search`. It reads one page at a time, so that a cancelled search stops soon.
     pub(crate) async fn find(
         &self,
         topics: Vec<TopicId>,
@@ -252,7 +252,7 @@ impl Database {
         reader: AuthorId,
     ) -> Result<Vec<SearchHit>, StoreError> {
         if topics.is_empty() || limit == 0 {
-            // FTS5 has no question that nothing answers.
+            // FTS5 cannot express a query that matches nothing.
             return self.check_open().map(|()| Vec::new());
         }
         let mut best = Best {
@@ -353,7 +353,7 @@ impl Database {
     }
 }
 
-/// What was found, as a reader sees it.
+/// Loads the posts that were found, as the reader sees them.
 fn load(
     conn: &Connection,
     best: Best,

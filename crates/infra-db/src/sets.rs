@@ -1,7 +1,7 @@
-//! The sync sets in memory, for what asks for them.
+//! The in-memory sync sets.
 //!
-//! Owns when a topic's set is read from the file, that it follows every commit after that, and that
-//! it is gone when the topic is left. Must never show what is not committed, nor miss what is.
+//! A topic's set is read from the file on first use, follows every later commit, and is dropped
+//! when the topic is left. It must never show an uncommitted event, nor miss a committed one.
 
 use std::{
     collections::HashMap,
@@ -20,27 +20,28 @@ use crate::{
     writer::membership::{Change, member},
 };
 
-/// Members that are read at a time.
+/// The number of set members that one statement reads.
 const PAGE: u32 = 20_000;
 
-/// Members of a topic after a position, in the order of the table and without a look at the events.
+/// Selects the members of a topic's sync set after a position, without joining `events`.
 pub(crate) const MEMBERS: &str = "
     SELECT created_at, ms, id, keyed, until, replaced_at FROM topic_events
     WHERE topic = ?1 AND (created_at, ms, id) > (?2, ?3, ?4)
     ORDER BY created_at, ms, id LIMIT ?5";
 
-/// The sets of the topics that somebody asked for.
+/// The sync sets of the topics for which one has been requested.
 pub(crate) struct SyncSets {
     clock: Arc<dyn Clock>,
     topics: Mutex<HashMap<TopicId, Slot>>,
-    /// What was written before is not kept.
+    /// Each topic's horizon: the time before which it no longer keeps all events.
     horizons: Mutex<HashMap<TopicId, watch::Sender<UnixMs>>>,
-    /// One is read at a time.
+    /// Ensures that only one set at a time is read from the file.
     reading: tokio::sync::Mutex<()>,
 }
 
 enum Slot {
-    /// It is being read; what was committed meanwhile is kept, whether it is read or not.
+    /// The set is being read. Changes that are committed meanwhile are buffered here, whether or
+    /// not the read sees them too.
     Reading(Vec<Change>),
     Ready(SyncSet),
 }
@@ -55,7 +56,7 @@ impl SyncSets {
         }
     }
 
-    /// These were committed.
+    /// Applies committed changes to the sets that are in memory.
     pub(crate) fn record(&self, changes: &[Change]) {
         if changes.is_empty() {
             return;
@@ -77,14 +78,14 @@ impl SyncSets {
         horizons.get(topic).map_or(UnixMs(0), |at| *at.borrow())
     }
 
-    /// A topic's horizon, and how it moves.
+    /// Subscribes to a topic's horizon.
     pub(crate) fn watch_horizon(&self, topic: TopicId) -> watch::Receiver<UnixMs> {
         self.horizons().entry(topic).or_default().subscribe()
     }
 
-    /// The horizon of a topic was moved in the file.
+    /// Applies a horizon that has been committed to the file.
     pub(crate) fn forget_before(&self, topic: TopicId, horizon: UnixMs) {
-        // First the set: the receivers of the new horizon look at the set.
+        // Update the set first, because subscribers read it when they see the new horizon.
         if let Some(Slot::Ready(set)) = self.topics().get_mut(&topic) {
             set.forget_before(horizon);
         }
@@ -103,7 +104,8 @@ impl SyncSets {
         self.topics().remove(&topic);
     }
 
-    /// These were read. Without effect once the topic was left.
+    /// Builds a topic's set from the members that were read, and applies the buffered changes. Does
+    /// nothing if the topic has been left meanwhile.
     fn put(&self, topic: TopicId, members: Vec<Member>) {
         let now = self.clock.now().unix;
         let mut set = SyncSet::new(members, now);
@@ -121,12 +123,13 @@ impl SyncSets {
         self.topics.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// What `look` makes of a set that is in memory, as of now.
+    /// Calls `look` with a topic's set as of now. Returns `None` if the set is not in memory.
     fn look<R>(&self, topic: TopicId, look: impl FnOnce(&SyncSet) -> R) -> Option<R> {
         self.look_into(&mut self.topics(), topic, look)
     }
 
-    /// The same for a short look, if nobody else looks: the caller need not wait on another thread.
+    /// Like `look`, but also returns `None` if the lock is taken. It never blocks, so a short
+    /// `look` needs no worker thread.
     pub(crate) fn look_at_once<R>(
         &self,
         topic: TopicId,
@@ -164,7 +167,7 @@ fn apply(set: &mut SyncSet, change: &Change, now: UnixMs) {
 }
 
 impl Database {
-    /// What `look` makes of a topic's set. It runs on a thread where it may take its time.
+    /// Calls `look` with a topic's set on a worker thread, after loading the set if necessary.
     pub(crate) async fn with_set<R: Send + 'static>(
         &self,
         topic: TopicId,
@@ -175,7 +178,8 @@ impl Database {
         }
         let sets = self.sets.clone();
         let looked = self.work(move || sets.look(topic, look)).await?;
-        // It was there a moment ago, so the topic was left. The caller ends soon, too.
+        // The set was loaded a moment ago, so the topic has just been left. The caller will end
+        // soon too.
         looked.ok_or(StoreError::Closed)
     }
 
@@ -184,7 +188,8 @@ impl Database {
         if self.sets.is_ready(topic) {
             return Ok(());
         }
-        // Before the rows are read: what is committed from now on is in the rows, or kept, or both.
+        // Start buffering before reading, so that every later commit is in the rows, the buffer or
+        // both.
         let reading = Slot::Reading(Vec::new());
         self.sets.topics().insert(topic, reading);
         let members = self.read_members(topic).await;
@@ -199,7 +204,8 @@ impl Database {
         self.work(move || sets.put(topic, members)).await
     }
 
-    /// In pages, each as of another moment: what was committed in between is kept meanwhile.
+    /// Reads a topic's set page by page. The pages are separate snapshots; the buffer covers the
+    /// commits between them.
     async fn read_members(&self, topic: TopicId) -> Result<Vec<Member>, StoreError> {
         let mut members: Vec<Member> = Vec::new();
         let mut after = BEFORE_ALL;

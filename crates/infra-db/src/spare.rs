@@ -21,7 +21,8 @@ const ENDING: &str = "-spare";
 /// Enough for the start of a node, and for the steps of an erasure.
 const SPARE_BYTES: u64 = 8 << 20;
 
-/// Larger than the blocks that file systems compress, so that repeating it saves them nothing.
+/// Larger than the blocks that file systems compress, so that the repeated block still takes its
+/// full size on the disk.
 const BLOCK_BYTES: usize = 256 << 10;
 
 /// Sets room aside beside the database at `path`, at most a quarter of what would be free without it.
@@ -40,7 +41,7 @@ pub fn keep_spare_room(path: &Path, free_bytes: u64) {
     }
 }
 
-/// Gives the spare room of the database at `path` to the disk, if that is full. Blocks.
+/// Deletes the spare file of the database at `path` if the disk is full. Blocks.
 pub fn use_spare_room(path: &Path) {
     if matches!(check_room(path), Err(StoreError::DiskFull(_))) {
         release(path);

@@ -1,7 +1,6 @@
-//! Running statements.
+//! Runs SQL statements.
 //!
-//! Owns that each text is prepared once for a connection, and the error of a row that does not hold
-//! what the schema puts there. Must never begin or end a transaction.
+//! Each statement is prepared once for each connection. Must never begin or end a transaction.
 
 use kukuri_ports::Source;
 use rusqlite::{Connection, OptionalExtension as _, Params, Row, types::Type};
@@ -15,7 +14,7 @@ pub(crate) fn execute(
     conn.prepare_cached(sql)?.execute(values)
 }
 
-/// What `read` makes of each row.
+/// Runs a query and maps each row with `read`.
 pub(crate) fn rows<T>(
     conn: &Connection,
     sql: &str,
@@ -25,7 +24,7 @@ pub(crate) fn rows<T>(
     conn.prepare_cached(sql)?.query_map(values, read)?.collect()
 }
 
-/// What `read` makes of the first row, if there is one.
+/// Runs a query and maps its first row, if there is one, with `read`.
 pub(crate) fn first<T>(
     conn: &Connection,
     sql: &str,
@@ -41,7 +40,7 @@ pub(crate) fn integer(conn: &Connection, sql: &str) -> rusqlite::Result<i64> {
     conn.prepare_cached(sql)?.query_row([], |row| row.get(0))
 }
 
-/// A row does not hold what the schema puts there.
+/// Builds the error for a row whose values do not fit the schema.
 pub(crate) fn damaged(cause: impl Into<Source>) -> rusqlite::Error {
     rusqlite::Error::FromSqlConversionFailure(0, Type::Null, cause.into())
 }

@@ -1,7 +1,7 @@
-//! What the search index holds and how it is asked.
+//! Builds the documents and the queries of the search index.
 //!
-//! Owns positions (the order of time as one number) and the texts that FTS5 is given. Must never
-//! decide what a word is: that is `kukuri_domain::search`.
+//! Owns positions, which encode the order of events as one number, and the texts that FTS5
+//! receives. Must never decide what a word is; `kukuri_domain::search` does that.
 
 use std::collections::BTreeSet;
 
@@ -11,23 +11,23 @@ use kukuri_domain::{
     search::{PhraseTerms, SearchQuery, TermSet, push_index_terms},
 };
 
-/// Bits of a position that tell posts of one millisecond apart: the first ones of their ids, so that
-/// the order of positions is that of events.
+/// The number of bits of a position that distinguish posts of the same millisecond. They are the
+/// first bits of the id, so positions sort as events do.
 const ID_BITS: u32 = 20;
 
-/// Greatest number of phrases that the index is asked for, and of terms of each. The texts that it gives are looked
-/// through for all of the query anyway.
+/// The most phrases in an index query, and the most terms for each phrase. Dropping the rest is
+/// safe, because each candidate's text is checked against the whole query.
 const PHRASES_MAX: usize = 12;
 const TERMS_MAX: usize = 24;
 
-/// Begins the term of a topic. A character for private use, which is in no word of a text.
+/// The prefix of a topic's term. It is a private-use character, which no indexed word contains.
 const TOPIC_MARK: char = '\u{E000}';
 
-/// Marks the text of an edit, likewise.
+/// The term that marks the text of an edit. It is a private-use character too.
 const EDIT_MARK: char = '\u{E001}';
 
-/// Where an event stands among all. Two may have the same position, and times beyond the year 2248
-/// are one.
+/// Returns an event's position in the index. Two events may share a position, and all times after
+/// the year 2248 count as equal.
 pub(crate) fn position(order: &EventOrder) -> i64 {
     const MS_MAX: u64 = (1 << (i64::BITS - 1 - ID_BITS)) - 1;
     let [a, b, c, ..] = order.id.0;
@@ -70,12 +70,12 @@ pub(crate) fn document_to_delete(
     Vec::from_iter(distinct).join(" ")
 }
 
-/// The question for posts of any of these topics that may match by their first text.
+/// Builds the FTS5 query for posts in these topics whose original text may match.
 pub(crate) fn question(topics: &[TopicId], query: &SearchQuery) -> String {
     format!("({}) NOT \"{EDIT_MARK}\"", texts(topics, query))
 }
 
-/// The question for edits that may match.
+/// Builds the FTS5 query for edits that may match.
 pub(crate) fn question_of_edits(topics: &[TopicId], query: &SearchQuery) -> String {
     format!("\"{EDIT_MARK}\" AND {}", texts(topics, query))
 }

@@ -1,8 +1,8 @@
-//! Threads for work that takes time: reading from the disk, checking many signatures.
+//! A thread pool for slow work, such as reading from the disk or verifying many signatures.
 //!
-//! Owns how many there are: never more than [`THREADS`]. The pool of the runtime starts another thread
-//! whenever all are busy, though one of them is about to be free. Here a thread counts as free as soon
-//! as it answers.
+//! It never has more than [`THREADS`] threads. The runtime's own pool starts another thread
+//! whenever all are busy, even if one is about to become free. Here a thread counts as free as soon
+//! as it has its answer.
 
 use std::{
     collections::VecDeque,
@@ -20,7 +20,8 @@ pub(crate) const THREADS: usize = 4;
 
 type Job = Box<dyn FnOnce() + Send>;
 
-/// They are started when they are needed first, and end after the last job once this is dropped.
+/// The pool. Threads start on demand. After the pool is dropped, they finish the remaining jobs and
+/// end.
 #[derive(Default)]
 pub(crate) struct Threads {
     shared: Arc<Shared>,
@@ -35,14 +36,14 @@ struct Shared {
 #[derive(Default)]
 struct State {
     jobs: VecDeque<Job>,
-    /// Jobs without an answer, those that wait included.
+    /// The number of jobs that are queued or running.
     unanswered: usize,
     started: usize,
     is_over: bool,
 }
 
 impl Threads {
-    /// What `work` returns. It runs to its end also when nobody waits for that any more.
+    /// Runs `work` on the pool. It runs to its end even if the caller stops waiting.
     ///
     /// # Errors
     /// [`StoreError::Other`] if it panicked, or if the system has no thread for it.
@@ -55,7 +56,7 @@ impl Threads {
         let job = move || {
             let done = catch_unwind(AssertUnwindSafe(work));
             shared.state().unanswered -= 1;
-            // The panic has printed itself, and the caller learns that no answer will come.
+            // A panic has already been printed. Dropping `reply` tells the caller about it.
             if let Ok(done) = done {
                 // A caller that has gone does not want its answer.
                 let _ = reply.send(done);
@@ -73,7 +74,7 @@ impl Threads {
         if state.unanswered >= state.started && state.started < THREADS {
             match start(self.shared.clone()) {
                 Ok(()) => state.started += 1,
-                // The others will come to it.
+                // The existing threads will run the job.
                 Err(error) if state.started > 0 => {
                     tracing::debug!(%error, "the database has fewer threads than it may");
                 }

@@ -1,7 +1,8 @@
-//! Which posts are unread, and how many.
+//! The queries for unread posts.
 //!
-//! The writer keeps two numbers for each topic: the posts after the read mark, and the late ones. This subtracts
-//! those that do not count, and must never go through the others.
+//! The writer keeps two counters for each topic: the posts after the read mark, and the late posts.
+//! These queries subtract the posts that do not count as unread, and must never scan all the
+//! others.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -24,7 +25,7 @@ macro_rules! is_deleted {
     };
 }
 
-// The counter knows no authors: the reader's and the muted ones' are subtracted.
+// The counter includes all authors, so subtract the posts of the reader and of muted people.
 const AFTER_MARK: &str = "
     SELECT s.unread
         - (SELECT COUNT(*) FROM author_posts p
@@ -37,7 +38,7 @@ const AFTER_MARK: &str = "
     FROM topic_totals s
     WHERE s.topic = ?1";
 
-/// The rest of those posts that are deleted or have expired.
+/// Counts the deleted or expired posts among those that `AFTER_MARK` counts.
 pub(crate) const ENDED_AFTER_MARK: &str = concat!(
     "
     SELECT COUNT(*) FROM topic_totals s
@@ -104,7 +105,7 @@ impl View {
             params![self.topic.0, self.reader.0, self.now],
         )?;
         let late = count(LATE, params![self.topic.0, self.now])?;
-        // Each is as of another moment.
+        // Saturate, because the counts come from different snapshots.
         Ok((after.saturating_sub(ended), late))
     }
 

@@ -1,10 +1,10 @@
-//! The one writer: takes changes, commits those that wait together, answers when they are on
-//! the disk.
+//! The only writer of the database. It commits queued changes in batches, and answers each caller
+//! after the commit.
 //!
-//! Owns every transaction, and the thread on which SQLite runs for them: a way to another thread
-//! and back takes longer than most statements. Commits at once when idle; what arrives during a
-//! commit forms the next group. Only the record that a post was sent waits on a timer. Must never
-//! answer before the commit, and never keep a connection after an error.
+//! Owns every write transaction, and runs them on its own thread, because a hop to another thread
+//! and back takes longer than most statements. An idle writer commits at once, and the changes that
+//! arrive during a commit form the next batch. Only the record that a post was sent waits on a
+//! timer. Must never answer before the commit, nor keep a connection after an error.
 
 mod apply;
 mod aside;
@@ -74,24 +74,27 @@ use crate::{
 use full_disk::{Room, erased};
 use retention::{Outcome, Retention};
 
-/// Events in one group, unless a single commit has more: bounds how long the first waits for
-/// the last.
+/// The most events in one batch, unless a single commit has more. It bounds how long the first
+/// event waits for the last.
 const GROUP_EVENTS_MAX: usize = 2_048;
 
-/// Bytes of the events in one group, besides its last commit: bounds how far a topic passes its limits.
+/// The most bytes of events in one batch, not counting its last commit. It bounds how far a topic
+/// can exceed its limits.
 const GROUP_BYTES_MAX: usize = 2 << 20;
 
-/// Changes in one group.
+/// The most changes in one batch.
 const GROUP_WRITES_MAX: usize = 1_000;
 
-/// Changes that may wait for the writer; beyond it, callers wait. Two groups of single events.
+/// The most changes that may wait for the writer; further callers block. It equals two batches of
+/// single events.
 const QUEUE: usize = 2_000;
 
-/// How long the record that a post was sent waits for another change. Its commit would take a core
-/// while the post is on its way, and the next post of a script would wait for that commit.
+/// The time for which the record that a post was sent waits to share a commit with another change.
+/// A commit of its own would occupy a core while the post is being delivered, and would delay a
+/// script's next post.
 const SENT_WAITS: Duration = Duration::from_millis(5);
 
-/// A change.
+/// A change for the writer to commit.
 pub(crate) enum Write {
     /// Events that arrived together.
     Commit {
@@ -121,7 +124,8 @@ pub(crate) enum Write {
         ids: Vec<EventId>,
         at: i64,
     },
-    /// A peer holds all own events that were written within a time, and had not ended at the cut.
+    /// A peer holds all own events that were written in the range `written` and had not ended at
+    /// `cut`.
     Complete {
         topic: TopicId,
         peer: PeerId,
@@ -129,9 +133,9 @@ pub(crate) enum Write {
         cut: UnixMs,
         at: i64,
     },
-    /// Own writes to entries were made after this time, by a clock that was ahead.
+    /// Withdraws own writes to entries that are dated after `after`, because the clock was ahead.
     Withdraw { topic: TopicId, after: UnixMs },
-    /// Own events that are no entries are taken out.
+    /// Withdraws own events other than entries.
     WithdrawEvents {
         topic: TopicId,
         events: Vec<SignedEvent>,
@@ -151,13 +155,13 @@ pub(crate) enum Write {
     },
     /// Records of the profile changed.
     Records(RecordChanges),
-    /// Whose profile this is. Nothing of it is stored.
+    /// Tells the writer who the profile's user is. Nothing is stored.
     User(AuthorId),
     /// A topic was erased.
     Erase(TopicId),
     /// A batch of events is erased.
     EraseEvents(Selection),
-    /// An author's deletions in a topic only hide.
+    /// An author's deletions in a topic only hide their targets, and no longer erase them.
     CancelErasing { topic: TopicId, author: AuthorId },
     /// A topic was joined.
     Join(JoinedTopic),
@@ -188,19 +192,20 @@ pub(crate) enum Write {
         reading: Reading,
         now: UnixMs,
     },
-    /// Earlier posts of a topic are history.
+    /// A topic's posts from before this time count as history, and do not become unread if they
+    /// arrive late.
     EndHistory { topic: TopicId, at: UnixMs },
     /// An author was muted, or no longer is.
     Mute { author: AuthorId, is_muted: bool },
-    /// The reader keeps a post, or no longer does.
+    /// The user added or removed a bookmark.
     Bookmark(BookmarkRecord),
     /// Records of files changed.
     Files(Vec<(FileKey, FileChange)>),
     /// The user never wants these files again.
     ForgetFiles(Vec<ForgottenFile>),
-    /// The user took that back.
+    /// The user allows a forgotten file again.
     UnforgetFile(FileHash),
-    /// This profile's author told something about themselves.
+    /// The user changed their own profile.
     Profile {
         author: AuthorId,
         profile: Profile,
@@ -246,7 +251,8 @@ impl Write {
         }
     }
 
-    /// Whether a user was promised that it survives a power cut. The rest can be learnt again.
+    /// Returns whether the user was promised that the change survives a power cut. All other
+    /// changes can be learnt again from peers.
     fn is_promised(&self) -> bool {
         match self {
             Write::Commit { origin, .. } => *origin == Origin::Local,
@@ -280,20 +286,21 @@ impl Write {
     }
 }
 
-/// What a change came to.
+/// The result of a change.
 pub(crate) enum Written {
-    /// Of [`Write::Commit`].
+    /// The result of [`Write::Commit`].
     Commits(Vec<Commit>),
-    /// Of [`Write::Held`] and [`Write::Complete`].
+    /// The result of [`Write::Held`] and [`Write::Complete`]: the events that got a new receipt.
     Grown(Vec<(EventId, PostState)>),
-    /// Of [`Write::Withdraw`]: what went, and whether it is still wanted.
+    /// The result of [`Write::Withdraw`]: each removed event, and whether it is still wanted.
     Withdrawn(Vec<(SignedEvent, bool)>),
-    /// Of [`Write::Leave`], [`Write::Mute`], [`Write::Bookmark`] and [`Write::UnforgetFile`]: whether that
-    /// was not so before. Of [`Write::Group`]: whether events left the topic or came back.
+    /// For [`Write::Leave`], [`Write::Mute`], [`Write::Bookmark`] and [`Write::UnforgetFile`],
+    /// whether anything changed. For [`Write::Group`], whether events were set aside or brought
+    /// back.
     Changed(bool),
-    /// Of [`Write::EraseEvents`].
+    /// The result of [`Write::EraseEvents`].
     Erased(Erased),
-    /// Of all others.
+    /// The result of any other change.
     Done,
 }
 
@@ -339,18 +346,18 @@ pub(crate) fn queries() -> Vec<&'static str> {
     .concat()
 }
 
-/// What a change came to, or why it was not made.
+/// The channel for a change's result or error.
 type Reply = oneshot::Sender<Result<Written, StoreError>>;
 
 /// A change and where its outcome goes.
 struct Job {
     write: Write,
     reply: Reply,
-    /// Its place in the queue, free again once the job is taken.
+    /// The job's permit for the queue, which is released when the writer takes the job.
     _room: Option<OwnedSemaphorePermit>,
 }
 
-/// The way to the writer, which ends when nobody has one any more.
+/// The sending side of the writer's queue. The writer ends when the last one is dropped.
 #[derive(Clone)]
 pub(crate) struct Intake {
     jobs: Sender<Job>,
@@ -358,7 +365,7 @@ pub(crate) struct Intake {
 }
 
 impl Intake {
-    /// Waits until there is room; returns where the outcome will come.
+    /// Queues a change, waiting for room if necessary. Returns the receiver of its result.
     ///
     /// # Errors
     /// [`StoreError::Closed`] if the writer has ended.
@@ -385,7 +392,7 @@ impl Intake {
             reply: oneshot::channel().0,
             _room: None,
         };
-        // A writer that has ended removes nothing.
+        // If the writer has ended, it no longer needs to know whose events to keep.
         let _ = self.jobs.send(job);
     }
 }
@@ -394,24 +401,24 @@ struct Writer {
     access: Access,
     /// Told of every change after its commit.
     sets: Arc<SyncSets>,
-    /// As above.
+    /// Updated after each commit.
     entry_clocks: Arc<EntryClocks>,
-    /// As above.
+    /// Updated after each commit.
     limits: Arc<TopicLimits>,
-    /// Posts that wait for the search index, or a few more.
+    /// The number of posts that wait for the search index. It may be slightly too high.
     unindexed: u64,
-    /// The next of them.
+    /// The next batch of those posts, whose texts are being split into terms.
     splitting: Option<index::Splitting>,
     clock: Arc<dyn Clock>,
     retention: Retention,
-    /// Whether the log may still show forgotten secrets or erased events.
+    /// Whether the write-ahead log may still contain forgotten secrets or erased events.
     shows_secrets: bool,
 }
 
 /// The connection, which is made anew after an error.
 struct Access {
     path: PathBuf,
-    /// `None` after an error, until the next group.
+    /// `None` after an error, until the next batch reconnects.
     conn: Option<Connection>,
     /// Whether the connection was set to `synchronous=NORMAL`; it begins with FULL.
     is_normal: bool,
@@ -431,14 +438,14 @@ impl Access {
             conn.pragma_update(None, "synchronous", level)?;
             self.is_normal = is_normal;
         }
-        // Immediate: never a reader that finds, when it wants to write, that it is too late.
+        // Take the write lock at once. A read transaction can fail when it upgrades to a write.
         sql::execute(conn, "BEGIN IMMEDIATE", [])?;
         let done = work(conn)?;
         sql::execute(conn, "COMMIT", [])?;
         Ok(done)
     }
 
-    /// Parts with the connection after an error, and with its open transaction.
+    /// Rolls back the open transaction and closes the connection, after an error.
     fn give_up(&mut self) {
         self.is_normal = false;
         if let Some(conn) = self.conn.take() {
@@ -466,7 +473,7 @@ fn connected<'a>(
     })
 }
 
-/// What a writer begins with.
+/// The parameters with which a writer starts.
 pub(crate) struct Setup {
     pub(crate) path: PathBuf,
     pub(crate) conn: Connection,
@@ -474,47 +481,49 @@ pub(crate) struct Setup {
     pub(crate) entry_clocks: Arc<EntryClocks>,
     pub(crate) limits: Arc<TopicLimits>,
     pub(crate) clock: Arc<dyn Clock>,
-    /// About how many bytes a topic may take; `None` where horizons are to stay.
+    /// The approximate quota of each topic in bytes. With `None`, no horizon moves.
     pub(crate) ceiling: Option<u64>,
-    /// Whether private topics have no ceiling.
+    /// Whether private topics are exempt from the quota.
     pub(crate) exempts_private: bool,
     /// Whether an earlier process left its log behind.
     pub(crate) is_log_left: bool,
-    /// Takes the time of each group.
+    /// Records the duration of each batch.
     pub(crate) commits: Arc<TimeMeter>,
-    /// The book's revision. It is odd while a group that changes it is being committed.
+    /// The book's revision. It is odd while a batch that changes it is being committed.
     pub(crate) revision: Arc<AtomicU64>,
 }
 
-/// How long nothing must have come before the search index is brought forward. In the pauses of
-/// a conversation each post would be a batch of its own.
+/// The idle time after which the writer updates the search index. With a shorter one, each post of
+/// a conversation would be indexed in a batch of its own.
 const IDLE: Duration = Duration::from_millis(200);
 
-/// From this many waiting posts on, a short pause is enough: a search has to look through all of
-/// them.
+/// The number of unindexed posts from which a short pause is enough to start indexing, because each
+/// search has to scan them all.
 const UNINDEXED_SOON: u64 = 20_000;
 
-/// Such a pause. Longer than one between two groups of a flood, whose commits come first.
+/// That short pause. It is longer than the gap between two batches of a flood, whose commits have
+/// priority.
 const PAUSE: Duration = Duration::from_millis(50);
 
-/// From this many on, each group is followed by a batch of the index, whatever waits.
+/// The number of unindexed posts from which the writer indexes after every batch, even if changes
+/// are waiting.
 const UNINDEXED_MAX: u64 = 200_000;
 
-/// Events of a group for which another step towards the ceiling follows it while a topic is above:
-/// as many as a step removes.
+/// While a topic exceeds its quota, the writer runs one more retention step for every so many
+/// events in a batch. One step removes as many.
 const EVENTS_PER_STEP: usize = retention::BATCH as usize;
 
-/// The most that such a step writes into the log while it overwrites what it frees.
+/// The most that a retention step writes to the log while `secure_delete` is on.
 const STEP_BYTES_MAX: u64 = 32 << 20;
 
-/// Starts the writer's thread; returns the way to it, and where it says how it ended.
+/// Starts the writer's thread. Returns its queue, and the receiver of its final result.
 pub(crate) fn start(
     setup: Setup,
 ) -> io::Result<(Intake, oneshot::Receiver<Result<(), StoreError>>)> {
     let (jobs, arriving) = mpsc::channel();
     let (ended, end) = oneshot::channel();
     let write = move || {
-        // Nobody asks if the database was dropped without being closed.
+        // There is no receiver if the database was dropped without being closed.
         let _ = ended.send(run(setup, &arriving));
     };
     thread::Builder::new()
@@ -524,13 +533,13 @@ pub(crate) fn start(
     Ok((Intake { jobs, room }, end))
 }
 
-/// The writer did not come to say how it ended.
+/// Builds the error for a writer that ended without a result.
 pub(crate) fn panicked() -> StoreError {
     StoreError::Other("the writer panicked".into())
 }
 
-/// Commits what arrives until every sender is gone, then empties the log and closes. Between
-/// times it brings the search index forward and keeps topics to their ceiling.
+/// Commits changes until every sender is gone, then empties the log and closes. In between, it
+/// updates the search index and enforces the topics' quotas.
 fn run(setup: Setup, jobs: &Receiver<Job>) -> Result<(), StoreError> {
     let commits = setup.commits.clone();
     let revision = setup.revision.clone();
@@ -572,7 +581,7 @@ fn run(setup: Setup, jobs: &Receiver<Job>) -> Result<(), StoreError> {
     writer.finish()
 }
 
-/// What waits now, up to the size of a group.
+/// Collects the waiting changes into one batch, up to the batch's limits.
 fn group(first: Job, jobs: &Receiver<Job>) -> (Vec<Write>, Vec<Reply>) {
     let mut events = first.write.events();
     let mut bytes = first.write.bytes();
@@ -614,7 +623,8 @@ impl Writer {
         }
     }
 
-    /// The next change; indexes and removes while there is none.
+    /// Waits for the next change. While there is none, it updates the search index and enforces
+    /// quotas.
     fn next(&mut self, jobs: &Receiver<Job>) -> Option<Job> {
         let mut is_idle = false;
         loop {
@@ -624,7 +634,7 @@ impl Writer {
             }
             if self.unindexed == 0 && !self.retention.has_work() && !self.shows_secrets {
                 let Some(next_look) = next_look else {
-                    // An error means that nobody has a way here any more.
+                    // An error means that all senders are gone.
                     return jobs.recv().ok();
                 };
                 match jobs.recv_timeout(next_look) {
@@ -656,14 +666,14 @@ impl Writer {
                     self.limit_growth();
                 }
             } else {
-                // While somebody reads what was before, it is tried again after the next pause.
+                // If a reader kept the log from being emptied, try again after the next pause.
                 is_idle = is_log_fine;
             }
         }
     }
 
-    /// Applies the topics' limits to the events of peers, and answers the commits that are refused whole. Erasing
-    /// joins no group, and is done here.
+    /// Applies the topics' limits to the events of peers, and answers the commits that are refused
+    /// entirely. It also carries out erasing, which is never part of a batch.
     fn admit(&mut self, writes: Vec<Write>, replies: Vec<Reply>) -> (Vec<Write>, Vec<Reply>) {
         let mut admitted = (Vec::new(), Vec::new());
         for (mut write, reply) in writes.into_iter().zip(replies) {
@@ -706,31 +716,31 @@ impl Writer {
         conn.and_then(|conn| limits::sizes(conn, topic)).ok()
     }
 
-    /// Finds what an earlier process left to do.
+    /// Finds the indexing and retention work that an earlier process left unfinished.
     fn resume_pending_work(&mut self) {
         let Some(conn) = &self.access.conn else {
             return;
         };
         if let Err(error) = self.retention.load(conn) {
-            // The next commit to a topic above the ceiling will have it tried again.
+            // The next commit to a topic that exceeds its quota triggers another try.
             tracing::warn!(%error, "it was not looked at whether topics are too large");
         }
         match sql::integer(conn, WAITING) {
             Ok(waiting) => self.unindexed = u64::try_from(waiting).unwrap_or(0),
-            // The next commit of a post will have it tried again.
+            // The next commit of a post triggers another try.
             Err(error) => tracing::warn!(%error, "the search index was not looked at"),
         }
     }
 
-    /// Leaves nothing in the log, which shows what the file no longer has. Returns whether that was
-    /// done.
+    /// Empties the write-ahead log, which may still contain data that was deleted from the
+    /// database. Returns whether it succeeded.
     fn empty_log(&mut self) -> bool {
         let conn = connected(&mut self.access.conn, &self.access.path);
         let emptied = conn.and_then(|conn| connection::empty_log(conn));
         self.shows_secrets = match emptied {
             Ok(is_empty) => !is_empty,
             Err(error) => {
-                // The end of the writer empties it, or the next start.
+                // The writer empties the log when it ends, or at the next start.
                 tracing::warn!(%error, "forgotten secrets or erased events are still in the log");
                 self.access.give_up();
                 false
@@ -739,10 +749,10 @@ impl Writer {
         !self.shows_secrets
     }
 
-    /// Brings topics one step nearer to their ceiling.
+    /// Runs one retention step, which brings a topic nearer to its quota.
     fn retain(&mut self) {
         if let Err(error) = self.try_retain() {
-            // What is above the ceiling stays until the next commit after a while.
+            // The topic stays above its quota until a commit after a delay triggers another try.
             tracing::warn!(%error, "a topic was not kept to its ceiling");
             self.retention.give_up(self.clock.now().unix);
             self.access.give_up();
@@ -758,19 +768,19 @@ impl Writer {
         match self.access.transact(true, advance)? {
             Outcome::Nothing => {}
             Outcome::Moved(topic, horizon) => self.sets.forget_before(topic, horizon),
-            // Texts that were being split may be among what went.
+            // The texts that are being split may belong to removed events.
             Outcome::Removed => self.splitting = None,
         }
         Ok(())
     }
 
-    /// Brings the search index one batch forward.
+    /// Adds one batch of posts to the search index.
     fn index(&mut self) {
         match self.try_index() {
             Ok(posts) if posts < index::BATCH => self.unindexed = 0,
             Ok(posts) => self.unindexed = self.unindexed.saturating_sub(posts as u64).max(1),
             Err(error) => {
-                // Searches find what waits all the same; the next commit has it tried again.
+                // Searches still find the posts in the queue. The next commit triggers another try.
                 tracing::warn!(%error, "the search index was not brought forward");
                 self.unindexed = 0;
                 self.splitting = None;
@@ -794,7 +804,8 @@ impl Writer {
         result
     }
 
-    /// Events leave a topic: what was measured for its ceiling, and the texts that are being split, may go.
+    /// Discards the retention measurement and the texts that are being split, because events are
+    /// leaving the topic.
     fn forget_work_on(&mut self, topic: TopicId) {
         self.retention.forget_measure(topic);
         self.splitting = None;
@@ -861,7 +872,8 @@ impl Writer {
         close(conn);
         match emptied.map_err(|error| write_error(&self.access.path, error).told()) {
             Err(StoreError::DiskFull(error)) => {
-                // All that was acknowledged is in the log, which the next one to open goes on with.
+                // All acknowledged writes are in the log, from which the next process recovers
+                // them.
                 tracing::warn!(%error, "there is no room to bring the log into the file");
                 Ok(())
             }
@@ -870,7 +882,7 @@ impl Writer {
     }
 }
 
-/// Gives a connection up; an error that came before is the one that counts.
+/// Closes a connection. A failure is only logged, so that it does not hide an earlier error.
 fn close(conn: Connection) {
     if let Err((_, error)) = conn.close() {
         tracing::debug!("a connection did not close in order: {error}");

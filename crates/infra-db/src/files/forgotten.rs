@@ -42,7 +42,7 @@ pub(crate) fn list(
     Ok(files.into_iter().map(|(_, file)| file).collect())
 }
 
-/// Adds the files that are not among them yet.
+/// Adds files to the list. A file that is already listed stays unchanged.
 pub(crate) fn add(conn: &Connection, files: &[ForgottenFile]) -> rusqlite::Result<()> {
     for ForgottenFile { file, name, at } in files {
         let values = params![file.hash().0, to_column(file.size()), name, to_column(at.0)];
@@ -51,7 +51,7 @@ pub(crate) fn add(conn: &Connection, files: &[ForgottenFile]) -> rusqlite::Resul
     Ok(())
 }
 
-/// Returns whether the file was among them.
+/// Removes a file from the list. Returns whether it was listed.
 pub(crate) fn remove(conn: &Connection, hash: FileHash) -> rusqlite::Result<bool> {
     Ok(sql::execute(conn, REMOVE, [hash.0])? > 0)
 }

@@ -1,6 +1,7 @@
-//! What this device has of each file.
+//! The records of how much of each file this device has.
 //!
-//! Owns the rows of `file_records`. Must never decide what a change does: that is [`FileRecord::changed`].
+//! Owns the rows of `file_records`. Must never decide the effect of a change;
+//! [`FileRecord::changed`] does that.
 
 use std::collections::BTreeSet;
 
@@ -75,7 +76,8 @@ pub(crate) fn unused(conn: &Connection, now: i64) -> rusqlite::Result<Vec<FileRe
     Ok(records)
 }
 
-/// Whether a post that has ended, or whose author is shut out, keeps this file until it is erased.
+/// Returns whether a post that has ended, or whose author is shut out, names this file. The file
+/// then stays until the post is erased.
 fn awaits_erasing(conn: &Connection, key: FileKey) -> rusqlite::Result<bool> {
     for topic in [key.topic, key.topic.aside()]
         .into_iter()
@@ -89,7 +91,8 @@ fn awaits_erasing(conn: &Connection, key: FileKey) -> rusqlite::Result<bool> {
     Ok(false)
 }
 
-/// Applies changes in order. One that changes nothing writes nothing, and so waits for no disk.
+/// Applies changes in order. A change without effect writes nothing, and so does not wait for the
+/// disk.
 pub(crate) fn change(conn: &Connection, changes: &[(FileKey, FileChange)]) -> rusqlite::Result<()> {
     for (key, change) in changes {
         let before = one(conn, *key)?;

@@ -1,6 +1,8 @@
-//! Whether a file is still the value of its entry, is part of the entry's history, or has left that too.
+//! Decides whether a file is the current value of its entry, part of the entry's history, or
+//! neither.
 //!
-//! It follows from the writes at each query, so a write that is withdrawn or set aside needs no repair here.
+//! Each query derives this from the writes, so nothing needs repair here when a write is withdrawn
+//! or set aside.
 
 use std::collections::{BTreeMap, btree_map::Entry};
 
@@ -41,7 +43,7 @@ pub(super) struct Values<'a> {
     histories: BTreeMap<(TopicId, EntryKey), History>,
 }
 
-/// What the writes to one key say about its overwritten values.
+/// The facts about one key's writes that decide how long its overwritten values are kept.
 #[derive(Clone, Copy)]
 struct History {
     /// The last deletion, and the time from which it counts.

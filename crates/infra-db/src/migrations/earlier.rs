@@ -1,6 +1,6 @@
-//! Events that were stored before a migration, for what it records about them.
+//! Reads the events that were stored before a migration, so that the migration can index them.
 //!
-//! Owns the way through them. Must never hold more than a page: a database may have millions.
+//! Must never hold more than one page in memory, because a database may have millions of events.
 
 use kukuri_domain::{EventId, EventOrder, SignedEvent, TopicId};
 use rusqlite::{Connection, Row, params};
@@ -10,7 +10,7 @@ use crate::{
     sql,
 };
 
-/// Events of a page.
+/// The number of events in a page.
 const PAGE: usize = 1_000;
 
 /// Events of all topics that meet a condition, page by page in the order of `topic_events`.

@@ -1,8 +1,7 @@
-//! Schema 2: what a reader sees: posts by author, numbers per topic, read marks, mutes, and the
-//! search index.
+//! Schema 2: posts by author, totals for each topic, read marks, mutes, and the search index.
 //!
-//! Owns its SQL, which never changes again. What was stored before is counted at once and
-//! indexed in the background, since that takes minutes for a large file.
+//! Owns its SQL, which never changes again. Existing posts are counted at once, but indexed in the
+//! background, since that takes minutes for a large file.
 
 pub(super) const SQL: &str = "
 -- Kinds 1 and 9 are shown.

@@ -1,7 +1,7 @@
-//! Schema 3: what events say about each other: answers, reactions, deletions, and profiles.
+//! Schema 3: replies, reactions, deletions and profiles.
 //!
-//! Owns its SQL, which never changes again, and reads what was stored before. It records that by
-//! the writer's own statements. A later schema that changes their tables needs a copy of today's
+//! Owns its SQL, which never changes again. It fills the new tables from the stored events with the
+//! writer's own statements, so a later schema that changes these tables must copy today's
 //! statements here.
 
 use rusqlite::Connection;
@@ -65,18 +65,18 @@ CREATE TABLE profiles (
 CREATE INDEX profiles_by_time ON profiles (at);
 ";
 
-/// Events that say something about others.
+/// Selects the events that may refer to others, and profiles.
 const EARLIER: &str = r#"e.kind IN (0, 5, 7)
     OR (t.is_post AND (e.tags LIKE '%["e",%' OR e.tags LIKE '%["q",%'))"#;
 
-/// Records what was stored before.
+/// Fills the new tables from the events that are already stored.
 pub(super) fn record_earlier(conn: &Connection) -> rusqlite::Result<()> {
     let mut earlier = EarlierEvents::such_that(EARLIER, conn);
     while let Some(events) = earlier.page()? {
         let references = events
             .iter()
             .map(|(topic, event)| Reference::of(*topic, event));
-        // No answer waits for any of them: all are stored.
+        // Pass no new posts: all posts are already stored, so no reply is waiting for one.
         record(conn, &references.collect::<Vec<_>>(), &[])?;
     }
     Ok(())

@@ -1,7 +1,7 @@
 //! Schema 4: which events belong to the sync set, and until when.
 //!
-//! Owns its SQL, which never changes again. What was stored before is recorded by schema 6, which
-//! does so for all that schemas 4 and 5 recorded as well.
+//! Owns its SQL, which never changes again. The migration to schema 6 fills the new columns and
+//! tables from the stored events.
 
 pub(super) const SQL: &str = "
 -- From when on the event no longer belongs to the set, in milliseconds; null for never.

@@ -1,7 +1,7 @@
-//! Schema 5: how much room each topic takes, and from when on it is kept.
+//! Schema 5: the size and the horizon of each topic.
 //!
-//! Owns its SQL, which never changes again. What was stored before is measured at once: some
-//! seconds for a million events.
+//! Owns its SQL, which never changes again. The stored events are measured at once, which takes a
+//! few seconds for a million.
 
 pub(super) const SQL: &str = "
 -- About how much the topic's events take, with the index: see writer::retention.

@@ -1,7 +1,7 @@
-//! Schema 6: entries, and when what stands in a slot was surpassed there.
+//! Schema 6: entries, and the time at which an event was replaced in its slot.
 //!
-//! Owns its SQL, which never changes again, and reads what was stored before. It records that by
-//! the writer's own statements. A later schema that changes their tables needs a copy of today's
+//! Owns its SQL, which never changes again. It fills the new tables from the stored events with the
+//! writer's own statements, so a later schema that changes these tables must copy today's
 //! statements here.
 
 use rusqlite::Connection;
@@ -43,7 +43,7 @@ ALTER TABLE topic_totals ADD COLUMN entry_ms INTEGER NOT NULL DEFAULT 0;
 ALTER TABLE topic_totals ADD COLUMN entry_counter INTEGER NOT NULL DEFAULT 0;
 ";
 
-/// The greatest clock of the writes that were there before.
+/// Sets each topic's greatest logical timestamp from its stored writes.
 const CLOCKS: &str = "
 UPDATE topic_totals SET (entry_ms, entry_counter) = (
     SELECT w.ms, w.counter FROM entry_writes w WHERE w.topic = topic_totals.topic
@@ -51,10 +51,10 @@ UPDATE topic_totals SET (entry_ms, entry_counter) = (
 WHERE EXISTS (SELECT 1 FROM entry_writes w WHERE w.topic = topic_totals.topic);
 ";
 
-/// Events that end, end others or stand in a slot.
+/// Selects the events that expire, delete others or occupy a slot.
 const EARLIER: &str = r#"e.kind IN (0, 5, 30078) OR e.tags LIKE '%["expiration",%'"#;
 
-/// Records what was stored before.
+/// Fills the new tables from the events that are already stored.
 pub(super) fn record_earlier(conn: &Connection) -> rusqlite::Result<()> {
     let mut earlier = EarlierEvents::such_that(EARLIER, conn);
     while let Some(events) = earlier.page()? {

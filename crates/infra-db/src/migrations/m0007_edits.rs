@@ -1,8 +1,7 @@
-//! Schema 7: the texts that authors gave their own posts later, and an index of posts that expire
-//! (NIP-40).
+//! Schema 7: edits, and an index of the posts that expire (NIP-40).
 //!
-//! Owns its SQL, which never changes again, and reads what was stored before. It records that by
-//! the writer's own statements. A later schema that changes their tables needs a copy of today's
+//! Owns its SQL, which never changes again. It fills the new table from the stored events with the
+//! writer's own statements, so a later schema that changes these tables must copy today's
 //! statements here.
 
 use rusqlite::Connection;
@@ -13,7 +12,7 @@ use crate::{
     writer::conversation::{Reference, record},
 };
 
-/// The table and its index, where `$kind` and `$schema` say whose they are.
+/// Creates the table and its index. `$kind` and `$schema` make them permanent or temporary.
 macro_rules! edits {
     ($kind:literal, $schema:literal) => {
         concat!(
@@ -46,15 +45,15 @@ INSERT INTO terms (terms, rank) VALUES ('automerge', 16);
 "
 );
 
-/// The same without rows, for reading a file of schema 6, whose program knew no edits.
+/// An empty temporary table, for reading a file of schema 6, which has no edits.
 pub(super) const EMPTY: &str = edits!("TEMP TABLE", "temp");
 
 /// Edits meant nothing to earlier programs, and they recorded only profiles with a name.
 const EARLIER: &str = "e.kind IN (0, 1010)";
 
-/// Records what was stored before.
+/// Fills the new table from the events that are already stored.
 pub(super) fn record_earlier(conn: &Connection) -> rusqlite::Result<()> {
-    // Some files of schema 6 have it.
+    // Some files of schema 6 already have this index.
     conn.execute_batch(INDEX)?;
     let mut earlier = EarlierEvents::such_that(EARLIER, conn);
     while let Some(events) = earlier.page()? {

@@ -3,7 +3,7 @@
 //!
 //! Owns its SQL, which never changes again. Earlier programs knew no private topics.
 
-/// The tables, where `$kind` says whose they are.
+/// Creates the tables. `$kind` makes them permanent or temporary.
 macro_rules! tables {
     ($kind:literal) => {
         concat!(
@@ -55,5 +55,5 @@ CREATE ",
 
 pub(super) const SQL: &str = tables!("TABLE");
 
-/// The same without rows, for reading a file of schema 7.
+/// Empty temporary tables, for reading a file of schema 7.
 pub(super) const EMPTY: &str = tables!("TEMP TABLE");

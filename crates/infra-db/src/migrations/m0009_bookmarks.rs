@@ -2,7 +2,7 @@
 //!
 //! Owns its SQL, which never changes again. Earlier programs knew no bookmarks.
 
-/// The table and its index, where `$kind` and `$schema` say whose they are.
+/// Creates the table and its index. `$kind` and `$schema` make them permanent or temporary.
 macro_rules! bookmarks {
     ($kind:literal, $schema:literal) => {
         concat!(
@@ -28,5 +28,5 @@ CREATE INDEX ",
 
 pub(super) const SQL: &str = bookmarks!("TABLE", "main");
 
-/// The same without rows, for reading a file of an earlier schema.
+/// An empty temporary table, for reading a file of an earlier schema.
 pub(super) const EMPTY: &str = bookmarks!("TEMP TABLE", "temp");

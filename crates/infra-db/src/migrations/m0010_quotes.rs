@@ -1,14 +1,15 @@
-//! Schema 10: which posts quote whom.
+//! Schema 10: quotes, by the quoted author.
 //!
-//! Owns its SQL, which never changes again, and reads what was stored before. It records that by the
-//! writer's own statement. A later schema that changes the table needs a copy of today's statement here.
+//! Owns its SQL, which never changes again. It fills the new table from the stored events with the
+//! writer's own statement, so a later schema that changes the table must copy today's statement
+//! here.
 
 use rusqlite::Connection;
 
 use super::earlier::EarlierEvents;
 use crate::writer::quotes::record;
 
-/// The table and its index, where `$kind` and `$schema` say whose they are.
+/// Creates the table and its index. `$kind` and `$schema` make them permanent or temporary.
 macro_rules! quotes {
     ($kind:literal, $schema:literal) => {
         concat!(
@@ -35,10 +36,10 @@ CREATE INDEX ",
 
 pub(super) const SQL: &str = quotes!("TABLE", "main");
 
-/// The same without rows, for reading a file of an earlier schema.
+/// An empty temporary table, for reading a file of an earlier schema.
 pub(super) const EMPTY: &str = quotes!("TEMP TABLE", "temp");
 
-/// Records what was stored before.
+/// Fills the new table from the events that are already stored.
 pub(super) fn record_earlier(conn: &Connection) -> rusqlite::Result<()> {
     let mut earlier = EarlierEvents::such_that(r#"e.kind = 1 AND e.tags LIKE '%["q",%'"#, conn);
     while let Some(events) = earlier.page()? {

@@ -2,7 +2,8 @@
 //!
 //! Owns its SQL, which never changes again. Earlier programs forgot a name when its topic was left.
 
-/// The table with the names of the joined private topics, where `$kind` says whose it is.
+/// Creates the table and fills it with the names of the joined private topics. `$kind` makes it
+/// permanent or temporary.
 macro_rules! private_names {
     ($kind:literal) => {
         concat!(

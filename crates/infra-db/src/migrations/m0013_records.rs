@@ -2,7 +2,7 @@
 //!
 //! Owns its SQL, which never changes again.
 
-/// The table, where `$kind` says whose it is.
+/// Creates the table. `$kind` makes it permanent or temporary.
 macro_rules! records {
     ($kind:literal) => {
         concat!(
@@ -22,5 +22,5 @@ CREATE ",
 
 pub(super) const SQL: &str = records!("TABLE");
 
-/// The same without rows, for reading a file of an earlier schema.
+/// An empty temporary table, for reading a file of an earlier schema.
 pub(super) const EMPTY: &str = records!("TEMP TABLE");

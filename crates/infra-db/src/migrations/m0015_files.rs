@@ -1,14 +1,15 @@
 //! Schema 15: the index of files, and when each author was first seen in a topic.
 //!
-//! Owns its SQL, which never changes again, and reads what was stored before. It records that by the
-//! writer's own statements. A later schema that changes their tables needs a copy of today's statements here.
+//! Owns its SQL, which never changes again. It fills the new tables from the stored events with the
+//! writer's own statements, so a later schema that changes these tables must copy today's
+//! statements here.
 
 use rusqlite::Connection;
 
 use super::earlier::EarlierEvents;
 use crate::{files::has_file_tag, writer::file_uses};
 
-/// The tables and their indexes, where `$kind` and `$schema` say whose they are.
+/// Creates the tables and their indexes. `$kind` and `$schema` make them permanent or temporary.
 macro_rules! files {
     ($kind:literal, $schema:literal) => {
         concat!(
@@ -116,13 +117,13 @@ ON CONFLICT (topic, author) DO UPDATE SET at = excluded.at WHERE excluded.at < a
 "
 );
 
-/// The same without rows, for reading a file of an earlier schema.
+/// Empty temporary tables, for reading a file of an earlier schema.
 pub(super) const EMPTY: &str = files!("TEMP TABLE", "temp");
 
-/// Photos, and whatever may name a file.
+/// Selects profile photos, and all events that may name a file.
 const EARLIER: &str = concat!("e.kind = 1063 OR ", has_file_tag!());
 
-/// Records what was stored before. Schema 19 gives the names of these files to the search index.
+/// Records the files that stored events name. Schema 19 adds their names to the search index.
 pub(super) fn record_earlier(conn: &Connection) -> rusqlite::Result<()> {
     let mut earlier = EarlierEvents::such_that(EARLIER, conn);
     while let Some(events) = earlier.page()? {

@@ -1,7 +1,7 @@
-//! Schema 16: the sizes of what does not count towards a topic's ceiling.
+//! Schema 16: the sizes of the events that do not count towards a topic's quota.
 //!
-//! Owns its SQL, which never changes again. Earlier programs let entries and profiles move a horizon,
-//! so every horizon is reset, and topics fetch what they forgot.
+//! Owns its SQL, which never changes again. Earlier programs let entries and profiles move a
+//! horizon, so every horizon is reset, and topics fetch what they forgot.
 
 pub(super) const SQL: &str = "
 -- Parts of bytes: the latest event of each place, and the events before counted_until that stand in none.

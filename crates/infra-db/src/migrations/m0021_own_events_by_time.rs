@@ -1,7 +1,8 @@
-//! Schema 21: own events and their receipts lie in the order of their topic.
+//! Schema 21: own events and their receipts are stored in the order of their topic.
 //!
-//! Owns its SQL, which never changes again. Ids are random, so in the order of ids each event of a commit changed a
-//! page of its own: when it was written, when it was sent, and for each receipt.
+//! Owns its SQL, which never changes again. They used to be ordered by id. Ids are random, so each
+//! event of a commit changed a different page when it was written, when it was sent, and at each
+//! receipt.
 
 pub(super) const SQL: &str = "
 DROP INDEX own_events_unsent;

@@ -32,7 +32,7 @@ const LEAF: u8 = 0x0d;
 /// More pages than the schema has, and few enough for keys of one byte.
 const SCHEMA_PAGES_MAX: usize = 127;
 
-/// The open copy. It is removed with this.
+/// The open copy. Dropping it removes the file.
 pub(super) struct OpenCopy {
     pub(super) conn: Connection,
     /// Whether the first page had to be made anew.
@@ -69,7 +69,7 @@ impl OpenCopy {
             logs.remove();
             copy_pages(database, &copy.path, repairs).map_err(file_error)?;
             let conn = Connection::open(&copy.path).map_err(sqlite_error)?;
-            // The first makes SQLite put up with a file that is too short, and with a damaged schema.
+            // `writable_schema` makes SQLite tolerate a truncated file and a damaged schema.
             let lenient = "PRAGMA writable_schema = ON; PRAGMA cell_size_check = ON";
             conn.execute_batch(lenient).map_err(sqlite_error)?;
             let schema = sql::integer(&conn, "SELECT COUNT(sql) FROM sqlite_schema");
@@ -88,7 +88,7 @@ impl OpenCopy {
     }
 }
 
-/// Copies the file and its log. A page that the disk does not give becomes zeros.
+/// Copies the file and its log. An unreadable page is filled with zeros.
 fn copy_pages(from: &Path, to: &Path, repairs: bool) -> io::Result<()> {
     let mut source = File::open(from)?;
     let mut target = File::create(to)?;
@@ -144,7 +144,8 @@ fn varint(bytes: &[u8]) -> Option<(u64, &[u8])> {
     Some((number.iter().fold(0, add), rest))
 }
 
-/// A header that leaves the size to the file, and a root of `sqlite_schema` above these leaves.
+/// Builds a first page: a header without a page count, so that SQLite uses the file's size, and a
+/// root of `sqlite_schema` that points to these leaves.
 fn first_page(leaves: &[u32]) -> Vec<u8> {
     let mut page = vec![0; PAGE_BYTES];
     let mut put = |at: usize, bytes: &[u8]| page[at..at + bytes.len()].copy_from_slice(bytes);
@@ -163,7 +164,8 @@ fn first_page(leaves: &[u32]) -> Vec<u8> {
             put(HEADER_BYTES, &[INTERIOR]);
             put(HEADER_BYTES + 3, &short(others.len()));
             put(HEADER_BYTES + 8, &last.to_be_bytes());
-            // A cell is a page and a key. Reading the whole table looks at no key.
+            // Each cell holds a page number and a key. Any keys will do, since a full scan ignores
+            // them.
             for (key, leaf) in (0_u8..).zip(others) {
                 content -= 5;
                 put(content, &leaf.to_be_bytes());

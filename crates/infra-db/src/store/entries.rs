@@ -18,7 +18,7 @@ use crate::{
     writer::{Write, Written},
 };
 
-/// After every key: no text in UTF-8 has this byte.
+/// An upper bound for all keys, since the byte 0xff does not occur in UTF-8.
 const END: &[u8] = &[0xff];
 
 pub(super) const PAGE: &str = "
@@ -85,7 +85,7 @@ pub(super) const OWN_WRITES: &str = "
     WHERE w.topic = ?1 AND w.key = ?2
     ORDER BY w.ms DESC, w.counter DESC, w.author DESC, w.id DESC";
 
-/// Goes through the keys of a topic, and only in one from which this device has removed somebody.
+/// Scans all keys of a topic. It runs only in a topic from which this device has removed somebody.
 const WON_BY: &str = "
     SELECT n.key, e.received_at FROM entries n CROSS JOIN events e ON e.id = n.id
     WHERE n.topic = ?1 AND e.author = ?2 AND e.received_at >= ?3
@@ -301,7 +301,7 @@ fn read_clock(conn: &Connection, topic: TopicId) -> rusqlite::Result<Hlc> {
     Ok(sql::first(conn, CLOCK, [topic.0], read)?.unwrap_or_default())
 }
 
-/// These with what their authors call themselves.
+/// Adds the authors' profile names to these entries.
 fn named(conn: &Connection, stored: Vec<StoredEvent>) -> rusqlite::Result<Vec<StoredEntry>> {
     let authors = stored.iter().map(|stored| stored.event.author());
     let names = names_of(conn, authors.collect())?;
@@ -314,11 +314,11 @@ fn named(conn: &Connection, stored: Vec<StoredEvent>) -> rusqlite::Result<Vec<St
     Ok(named.collect())
 }
 
-/// The first bytes after all that begin with the prefix.
+/// Returns the exclusive upper bound of the keys that begin with `prefix`.
 fn beyond(prefix: &str) -> Vec<u8> {
     let mut bytes = prefix.as_bytes().to_vec();
     match bytes.last_mut() {
-        // No byte of UTF-8 is the greatest.
+        // This cannot overflow, because 0xff does not occur in UTF-8.
         Some(last) => *last += 1,
         None => bytes.extend(END),
     }

@@ -66,7 +66,8 @@ impl Erasing for Database {
 }
 
 impl Database {
-    /// Mostly nothing is due, so a reader looks first. The writer selects again in its transaction.
+    /// Erases one batch. Usually nothing is due, so a reader checks first. The writer selects again
+    /// in its transaction.
     async fn erase_batch(&self, selection: Selection) -> Result<Erased, StoreError> {
         let asked = selection.clone();
         let due = self.read(move |conn| Batch::select(conn, &asked)).await?;

@@ -125,7 +125,7 @@ pub(super) const UNSENT: &str = concat!(
     LIMIT ?2"
 );
 
-/// `?2` is a second.
+/// `?2` is a time in seconds.
 pub(super) const OLDEST_UNCONFIRMED: &str = concat!(
     "
     SELECT o.created_at, o.ms, o.id
@@ -144,7 +144,8 @@ pub(super) const OLDEST_UNCONFIRMED: &str = concat!(
     LIMIT 1"
 );
 
-/// A keyed event with an end has lost its slot. `?2` and `?3` are seconds, which the index can use.
+/// A keyed event has an `until` only after a newer one has replaced it. `?2` and `?3` are times in
+/// seconds, so that SQLite can use the index.
 pub(super) const OWN_EVENTS: &str = concat!(
     "
     SELECT e.*
@@ -168,7 +169,8 @@ pub(super) const SMALL_COPIES: &str = "
     ORDER BY t.id
     LIMIT ?6";
 
-/// The newest events of a topic, each with whether another device wrote it and it has another kind than `?3`.
+/// Selects the newest events of a topic. The second column is true if another device wrote the
+/// event and its kind is not `?3`.
 pub(super) const RECEIVED: &str = "
     SELECT t.id, o.id IS NULL AND (SELECT e.kind FROM events e WHERE e.id = t.id) <> ?3
     FROM topic_events t
@@ -256,7 +258,7 @@ impl EventLog for Database {
             .await?
         {
             Written::Commits(commits) => {
-                // The writer has left out what a full topic does not take.
+                // The writer omits the events that a full topic refused. Report them as not new.
                 let mut commits = commits.into_iter().peekable();
                 let outcome = |id: EventId| {
                     let commit = commits.next_if(|commit| commit.id == id);
@@ -371,7 +373,7 @@ impl EventLog for Database {
         ids: Vec<EventId>,
         neighbours: u32,
     ) -> Result<(), StoreError> {
-        // A broadcast that reached nobody tells nothing about an earlier one.
+        // A broadcast that reached nobody must not overwrite the record of an earlier one.
         if neighbours == 0 || ids.is_empty() {
             return Ok(());
         }

@@ -304,7 +304,7 @@ impl Timeline for Database {
     }
 }
 
-/// See `Timeline::summary`. The ceiling is not in the file.
+/// See `Timeline::summary`. The caller adds the quota, which the file does not store.
 fn summary(conn: &Connection, view: View) -> rusqlite::Result<TopicSummary> {
     let totals = |row: &Row<'_>| {
         Ok(TopicSummary {
@@ -324,7 +324,7 @@ fn summary(conn: &Connection, view: View) -> rusqlite::Result<TopicSummary> {
     let last = sql::first(conn, LAST_POST, values, event_order)?;
     summary.last_post_at = last.map(|order| order.at());
     let expired = sql::first(conn, expiry::COUNTED, values, |row| number(row, 0))?;
-    // Each is as of another moment.
+    // Saturate, because the two counts come from different snapshots.
     summary.posts = summary.posts.saturating_sub(expired.unwrap_or(0));
     let (after_mark, late) = view.count_unread(conn)?;
     summary.unread = after_mark + late;

@@ -1,7 +1,7 @@
-//! A group of changes as SQL.
+//! Applies a batch of changes.
 //!
-//! Owns the order within a group (events first, so that what is said about them finds them) and
-//! the statements about topics. Must never begin or end a transaction.
+//! Owns the statements about topics, and the order within a batch: events are inserted first, so
+//! that the changes that refer to them find them. Must never begin or end a transaction.
 
 use kukuri_domain::{AuthorId, PeerId, TopicId, TopicName, UnixMs, topic::Visibility};
 use kukuri_ports::{BookChange, JoinedTopic};
@@ -26,13 +26,13 @@ use crate::{
     sql,
 };
 
-/// What the changes of a group came to.
+/// The results of a batch of changes.
 pub(super) struct Applied {
     /// Their outcomes, in the same order.
     pub(super) written: Vec<Written>,
-    /// How the sync sets changed.
+    /// The changes to the sync sets.
     pub(super) changes: Vec<Change>,
-    /// What topics have come to that grew.
+    /// The new totals of the topics that grew.
     pub(super) totals: Vec<Total>,
 }
 

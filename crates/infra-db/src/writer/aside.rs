@@ -1,8 +1,8 @@
-//! Events of people who turned out never to have come into a private topic.
+//! Sets aside the events of people who turned out never to have been members of a private topic.
 //!
-//! Owns where they are meanwhile: in a topic beside theirs, which nobody joins. So no reader sees them
-//! and no member compares them, and they come back when their author comes in after all. Must never
-//! leave one in the topic that was on its way.
+//! Their events move to a companion topic that nobody joins, so no reader sees them and no member
+//! syncs them. They move back if their author is admitted after all. Must never leave such an event
+//! in the topic, even one that was in flight.
 
 use std::collections::BTreeSet;
 
@@ -30,7 +30,7 @@ const SHUT_OUT: &str = "INSERT OR IGNORE INTO shut_out (topic, author) VALUES (?
 
 const LET_IN: &str = "DELETE FROM shut_out WHERE topic = ?1 AND author = ?2";
 
-// Goes through the whole topic, which is rare: no index names all events of an author.
+// Scans the whole topic, because no index lists all events of an author. It runs rarely.
 const EVENTS: &str = "
     SELECT e.* FROM topic_events t CROSS JOIN events e ON e.id = t.id
     WHERE t.topic = ?1 AND (t.created_at, t.ms, t.id) > (?2, ?3, ?4) AND e.author = ?5
@@ -39,7 +39,7 @@ const EVENTS: &str = "
 #[cfg(test)]
 pub(super) const QUERIES: &[&str] = &[EVENTS];
 
-/// Who is shut out, and of which topic.
+/// Returns the people who are shut out, each with their topic.
 pub(super) fn shut_out(conn: &Connection) -> rusqlite::Result<BTreeSet<(TopicId, AuthorId)>> {
     let read = |row: &Row<'_>| Ok((TopicId(row.get(0)?), AuthorId(row.get(1)?)));
     Ok(sql::rows(conn, ALL, [], read)?.into_iter().collect())
@@ -88,12 +88,12 @@ fn move_events(
             return Ok(());
         };
         after = mark_of(last.order());
-        // First into the other topic: an event that no topic has is deleted.
+        // Insert into the other topic first, because an event that belongs to no topic is deleted.
         let genuine = page.iter().cloned().map(SignedEvent::verify);
-        // Nobody takes one that is damaged or erased.
+        // Drop damaged and erased events, which no peer would accept.
         let mut events = Vec::from_iter(genuine.filter_map(Result::ok));
         events.retain(|event| !event.member().is_behind(sets.horizon(&to)));
-        // A commit would drop what has expired by this clock alone.
+        // Use a transfer, because a commit would drop events that have expired by this clock alone.
         let moved = Write::Transfer {
             from,
             to,

@@ -1,4 +1,4 @@
-//! Records about posts that the reader keeps.
+//! Stores bookmark records.
 
 use kukuri_ports::BookmarkRecord;
 use rusqlite::{Connection, params};
@@ -11,7 +11,7 @@ const RECORD: &str = "
         name = excluded.name, at = excluded.at, is_kept = excluded.is_kept
     WHERE (excluded.at, excluded.is_kept) > (at, is_kept)";
 
-/// Returns whether the record counts now.
+/// Stores the record unless a later one exists. Returns whether it was stored.
 pub(super) fn store(conn: &Connection, record: &BookmarkRecord) -> rusqlite::Result<bool> {
     let values = params![
         record.topic.0,

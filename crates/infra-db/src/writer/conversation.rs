@@ -1,7 +1,7 @@
-//! What new events say about others: answers, edits, reactions, deletions, profiles.
+//! Records the replies, edits, reactions, deletions and profiles among new events.
 //!
-//! Owns the statements that record it, in the transaction of the events. Must never refuse
-//! anything: what refers to nothing is recorded too, since what it refers to may come later.
+//! The statements run in the transaction that inserts the events. Must never refuse anything: a
+//! reference to an unknown event is recorded too, because that event may arrive later.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -16,7 +16,7 @@ use crate::{
     sql,
 };
 
-/// An event that says something.
+/// A new event, reduced to its position and its meaning.
 pub(crate) struct Reference<'a> {
     pub(crate) topic: TopicId,
     pub(crate) author: AuthorId,
@@ -35,7 +35,8 @@ impl<'a> Reference<'a> {
     }
 }
 
-/// Records what new, stored events say. `posts` are all new posts: answers may wait for them.
+/// Records the references of newly stored events. `posts` lists all new posts, because stored
+/// replies may be waiting for one of them as their root.
 pub(crate) fn record(
     conn: &Connection,
     references: &[Reference<'_>],
@@ -73,7 +74,7 @@ fn record_answers(conn: &Connection, references: &[Reference<'_>]) -> rusqlite::
     for (topic, answers) in topics {
         let named: BTreeSet<EventId> = answers.iter().map(|(_, root)| *root).collect();
         let mut roots = roots_of(conn, &topic, &named)?;
-        // Some may answer others of the group, whichever was written first by its author's clock.
+        // A reply may refer to another reply of this batch, whatever their timestamps are.
         roots.extend(
             answers
                 .iter()
@@ -111,7 +112,8 @@ const ROOTS: &str = "
     SELECT a.id, a.root FROM json_each(?2) wanted
     CROSS JOIN answers a ON a.topic = ?1 AND a.id = unhex(wanted.value)";
 
-/// The roots of those that are answers themselves: programs differ in what they call a root.
+/// Returns the root of each of these posts that is itself a reply. Nostr clients differ in which
+/// post they name as the root.
 fn roots_of(
     conn: &Connection,
     topic: &TopicId,
@@ -129,7 +131,7 @@ const HELD: &str = "
         ON t.topic = ?1 AND t.created_at = e.created_at AND t.ms = e.ms AND t.id = e.id
     WHERE t.is_post";
 
-/// Those of the ids that are posts of the topic.
+/// Returns the ids among `ids` that are posts of the topic.
 fn held(
     conn: &Connection,
     topic: &TopicId,
@@ -145,7 +147,7 @@ const MARK: &str = "
         SELECT e.created_at, e.ms, e.id FROM json_each(?2) wanted
         CROSS JOIN events e ON e.id = unhex(wanted.value))";
 
-/// From now on these are shown in their threads only.
+/// Marks these replies to be shown only in their threads.
 fn mark_answers(conn: &Connection, topic: &TopicId, ids: &[EventId]) -> rusqlite::Result<()> {
     if !ids.is_empty() {
         sql::execute(conn, MARK, params![topic.0, ids_column(ids)])?;
@@ -161,7 +163,7 @@ const FOUND: &str = "
 
 const WAITING: &str = "SELECT id FROM answers WHERE topic = ?1 AND root = ?2";
 
-/// Moves answers into the threads whose roots have come.
+/// Moves waiting replies into the threads whose roots have now arrived.
 fn gather_answers(conn: &Connection, posts: &[(TopicId, EventId)]) -> rusqlite::Result<()> {
     if posts.is_empty() || sql::integer(conn, IS_ONE_MISSING)? == 0 {
         return Ok(());
@@ -179,7 +181,8 @@ fn gather_answers(conn: &Connection, posts: &[(TopicId, EventId)]) -> rusqlite::
     Ok(())
 }
 
-/// The answers to `root`, which has come: it may be an answer itself, whose thread they join.
+/// Attaches the waiting replies to `root`, which has just arrived. If `root` is itself a reply,
+/// they join its thread.
 fn gather_thread(conn: &Connection, topic: &TopicId, root: EventId) -> rusqlite::Result<()> {
     let here = [topic.0, root.0];
     let waiting = sql::rows(conn, WAITING, here, event_id)?;
@@ -192,7 +195,7 @@ fn gather_thread(conn: &Connection, topic: &TopicId, root: EventId) -> rusqlite:
     let moved = "UPDATE OR IGNORE answers SET root = ?3 WHERE topic = ?1 AND root = ?2";
     sql::execute(conn, moved, [topic.0, root.0, upper.0])?;
     if held(conn, topic, &BTreeSet::from([*upper]))?.is_empty() {
-        // They wait on, with it, for the post above it.
+        // The thread's real root is still missing, so the replies go on waiting.
         return Ok(());
     }
     mark_answers(conn, topic, &waiting)
@@ -265,7 +268,7 @@ fn record_deletion(
     Ok(())
 }
 
-// Of two at the same moment the lower id counts (NIP-01).
+// Of two profiles with the same timestamp, the one with the lower id wins (NIP-01).
 const TELL: &str = "
     INSERT INTO profiles (author, topic, at, id, name, about) VALUES (?1, ?2, ?3, ?4, ?5, ?6)
     ON CONFLICT (author, topic) DO UPDATE SET
@@ -287,7 +290,7 @@ fn record_profile(
     )
 }
 
-/// Records what this profile's author tells about themselves, before any topic was told.
+/// Records the user's own profile, before it has been published in any topic.
 pub(super) fn record_own_profile(
     conn: &Connection,
     author: AuthorId,

@@ -1,7 +1,8 @@
-//! How far own events have come: to how many neighbours they were sent, and who holds them.
+//! Records the delivery of own events: to how many neighbours they were sent, and who holds them.
 //!
-//! Owns the statements about the rows of `own_events` and `receipts`. Each takes one event: for a list of ids and
-//! for `RETURNING`, SQLite would make temporary tables, which cost more than the few events of a conversation.
+//! Owns the statements on `own_events` and `receipts`. Each handles one event, because for a list
+//! of ids or for `RETURNING`, SQLite would create temporary tables, which cost more than the few
+//! events of a conversation.
 
 use std::ops::Range;
 
@@ -25,7 +26,8 @@ const OWN: &str = "
         ON o.topic = ?1 AND o.created_at = e.created_at AND o.ms = e.ms AND o.id = e.id
     WHERE e.id = ?2";
 
-/// The own events of a time that have no receipt of a peer and have not ended at `?5`, newest first.
+/// Selects the own events in a time range that lack a receipt from the peer and have not ended at
+/// `?5`, newest first.
 const WITHOUT_RECEIPT: &str = "
     SELECT o.created_at, o.ms, o.id, o.sent_to, o.held_by FROM own_events o
     WHERE o.topic = ?1
@@ -46,7 +48,7 @@ const SET_STATE: &str = "
 #[cfg(test)]
 pub(super) const QUERIES: &[&str] = &[SENT, OWN, WITHOUT_RECEIPT, SET_STATE];
 
-/// Own events were broadcast.
+/// Records that own events were broadcast.
 pub(super) fn record_sent(
     conn: &Connection,
     topic: TopicId,
@@ -69,7 +71,7 @@ pub(super) struct Holder<'a> {
 }
 
 impl Holder<'_> {
-    /// The peer holds these events.
+    /// Records that the peer holds these events.
     pub(super) fn record_held(
         &self,
         topic: TopicId,
@@ -78,7 +80,8 @@ impl Holder<'_> {
         self.record(topic, self.find_own(topic, ids)?)
     }
 
-    /// The peer holds all own events that were written within a time, and had not ended at the cut.
+    /// Records that the peer holds all own events that were written in the range `written` and had
+    /// not ended at `cut`.
     pub(super) fn record_synced(
         &self,
         topic: TopicId,

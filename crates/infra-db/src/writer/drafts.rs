@@ -53,7 +53,7 @@ pub(crate) fn list_timed(conn: &Connection) -> rusqlite::Result<Writes> {
     Ok(writes)
 }
 
-/// Erases the listed writes, so that their keys were never written.
+/// Erases the listed writes, as if their keys had never been written.
 pub(crate) fn remove(conn: &Connection, writes: Writes) -> rusqlite::Result<()> {
     for (holder, write) in &writes {
         if let Some(entry) = write.entry() {
@@ -80,7 +80,7 @@ fn list_timed_topics(conn: &Connection) -> rusqlite::Result<Vec<(TopicId, Option
 
 /// Lists all writes to the key of a topic's draft, and to the keys of its threads.
 fn list_writes(conn: &Connection, holder: TopicId, key: &str) -> rusqlite::Result<Writes> {
-    // The key of a thread goes on with a line break, and no text has the byte 0xff.
+    // A thread's key continues with a line break, and 0xff does not occur in UTF-8.
     let end = [key.as_bytes(), b"\n\xff"].concat();
     let values = params![holder.0, key.as_bytes(), end];
     let read = |row: &Row<'_>| Ok((holder, signed_event(row)?));

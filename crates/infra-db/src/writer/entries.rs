@@ -1,7 +1,7 @@
-//! Which write to each key counts.
+//! Records which write to each key wins.
 //!
-//! Owns the statements that keep all writes in their order and the greatest of each key, in the
-//! transaction of the events; the order is [`EntryRank`]'s. Must never ask when a write came.
+//! Owns the statements that store all writes in [`EntryRank`]'s order, and the winner of each key,
+//! in the transaction of the events. Must never depend on when a write arrived.
 
 use kukuri_domain::{
     AuthorId, EntryKey, EventId, EventOrder, TopicId, UnixMs,
@@ -35,7 +35,8 @@ impl From<Entry<'_>> for Written {
     }
 }
 
-// With the one before comes what its event is to the set: it loses to the new one.
+// Selects the next lower write to the key, together with its state in the sync set, which changes
+// because it loses to the new write.
 const BEFORE: &str = "
     SELECT w.ms, w.counter, w.author, w.id, t.keyed, t.replaced_at, t.until
     FROM entry_writes w
@@ -77,12 +78,12 @@ macro_rules! position {
 pub(super) struct Lost {
     pub(super) rank: EntryRank,
     pub(super) by: EntryRank,
-    /// What its event is to the set so far, if that was read.
+    /// The loser's state in the sync set so far, if it has been read.
     pub(super) member: Option<Member>,
 }
 
-/// Records new writes. Returns who lost to whom: of each that is new, and of each that one of them
-/// comes next after. Those before it in rank have lost to others already.
+/// Records new writes, and returns the writes that lose as a result: each new write that has a
+/// greater one, and the write just below each new one. Still lower writes have lost already.
 pub(super) fn record(
     conn: &Connection,
     topic: TopicId,
@@ -127,7 +128,7 @@ const KEEP: &str = "
     INSERT OR REPLACE INTO entries (topic, key, id, is_deleted, expires_at)
     VALUES (?1, ?2, ?3, ?4, ?5)";
 
-/// These are the greatest of their keys now; of no key there are two.
+/// Stores these writes as the winners of their keys. No key may occur twice.
 fn keep(conn: &Connection, topic: TopicId, greatest: &[&Written]) -> rusqlite::Result<()> {
     let mut keep = conn.prepare_cached(KEEP)?;
     for new in greatest {
@@ -152,7 +153,7 @@ pub(super) fn before(
     sql::first(conn, BEFORE, position!(topic, entry), rank)
 }
 
-/// The next greater write to the same key; `None` if this one counts.
+/// Returns the next greater write to the same key, or `None` if this one is the winner.
 pub(super) fn after(
     conn: &Connection,
     topic: TopicId,
@@ -164,7 +165,8 @@ pub(super) fn after(
 
 const FORGET_GREATEST: &str = "DELETE FROM entries WHERE topic = ?1 AND key = ?2";
 
-/// This is what counts of a key now that a greater one went; `None` if nothing is left.
+/// Sets the winner of a key after a greater write was removed. With `None`, the key has no writes
+/// left.
 pub(super) fn set_greatest(
     conn: &Connection,
     topic: TopicId,
@@ -181,13 +183,14 @@ pub(super) fn set_greatest(
     }
 }
 
-/// A write goes: one that lost, or one that is taken out.
+/// Removes the rows of a write that has lost or is being withdrawn.
 pub(super) fn forget(conn: &Connection, topic: TopicId, entry: &Entry<'_>) -> rusqlite::Result<()> {
     sql::execute(conn, FORGET, position!(topic, entry))?;
     erased_values::forget(conn, topic, entry)
 }
 
-/// The position in its topic of the event of a write: its clock agrees with its time.
+/// Returns the position of a write's event in its topic. A write's logical timestamp agrees with
+/// its event's time.
 pub(super) fn order(rank: EntryRank) -> EventOrder {
     EventOrder {
         created_at: rank.clock.at().secs(),
@@ -196,7 +199,7 @@ pub(super) fn order(rank: EntryRank) -> EventOrder {
     }
 }
 
-/// The one before, and what its event is to the set, if that is stored.
+/// Reads a row of `BEFORE`: the write's rank, and its state in the sync set if the event is stored.
 fn ranked_member(row: &Row<'_>) -> rusqlite::Result<(EntryRank, Option<Member>)> {
     let rank = rank(row)?;
     let is_keyed: Option<bool> = row.get(4)?;

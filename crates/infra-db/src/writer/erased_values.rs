@@ -1,7 +1,7 @@
-//! Which writes to entries are to be erased, and when they leave the sync set for that.
+//! Decides which writes to entries are to be erased, and when they leave the sync set for that.
 //!
-//! Owns the table `entry_erasures`, in the transaction of the events; the rules are
-//! [`Entry::erases`]'s. Must never let the order of arrival decide what is in the set.
+//! Owns the table `entry_erasures`, which changes in the transaction of the events.
+//! [`Entry::erases`] has the rules. The order of arrival must never decide what is in the set.
 
 use kukuri_domain::{
     EntryKey, TopicId, UnixMs,
@@ -26,7 +26,8 @@ const FORGET: &str = "
 
 const IS_ANY: &str = "SELECT 1 FROM entry_erasures WHERE topic = ?1 AND key = ?2 LIMIT 1";
 
-/// What erases a write: the write itself, and its author's next deletion of each reach.
+/// Selects the writes that erase a given write: the write itself if it is an expiring value, and
+/// its author's next deletion of each `reach`.
 const ERASERS: &str = "
     SELECT ends_at, reach FROM entry_erasures
     WHERE topic = ?1 AND key = ?2 AND author = ?3 AND reach = 0 AND ms = ?4 AND counter = ?5 AND id = ?6
@@ -75,8 +76,8 @@ fn reach(write: &Entry<'_>) -> Option<u8> {
     })
 }
 
-/// Ends and queues what a new write erases, and the write itself if its deletion came first. Call it after
-/// `membership::record`. Returns how the set changed.
+/// Ends and queues the writes that a new write erases, and the new write itself if its deletion
+/// arrived first. Call it after `membership::record`. Returns the changes to the sync set.
 pub(crate) fn record(
     conn: &Connection,
     topic: TopicId,
@@ -111,7 +112,8 @@ pub(crate) fn record(
         queue(earlier, judge(conn, topic, key, earlier)?, is_own)?;
     }
     queue(*rank, judge(conn, topic, key, *rank)?, false)?;
-    // An expiring value can go once it has lost. Any other write that loses now is queued already, or was spared.
+    // An expiring value can be erased once it has lost. Any other write that loses now is already
+    // queued, or was spared.
     if let Some(before) = entries::before(conn, topic, write)?
         && list_erasers(conn, topic, key, before)?
             .iter()
@@ -122,7 +124,7 @@ pub(crate) fn record(
     Ok(changes)
 }
 
-/// Forgets a write that goes.
+/// Deletes the row of a write that is being removed.
 pub(super) fn forget(conn: &Connection, topic: TopicId, write: &Entry<'_>) -> rusqlite::Result<()> {
     let Entry { key, rank, .. } = write;
     if let Some(reach) = reach(write) {
@@ -131,8 +133,8 @@ pub(super) fn forget(conn: &Connection, topic: TopicId, write: &Entry<'_>) -> ru
     Ok(())
 }
 
-/// The writes that a deletion erases, and that no earlier deletion of the same reach does. So a key that is written and
-/// deleted over and over costs the same each time.
+/// Lists the writes that a deletion erases, and that no earlier deletion of the same reach has
+/// erased. A key that is written and deleted repeatedly thus costs the same each time.
 pub(super) fn list_newly_erased(
     conn: &Connection,
     topic: TopicId,
@@ -149,7 +151,7 @@ pub(super) fn list_newly_erased(
     sql::rows(conn, WRITES_BETWEEN, values, entries::rank)
 }
 
-/// What has become of a stored write.
+/// The result of judging a stored write.
 #[derive(Default)]
 pub(super) struct Judged {
     pub(super) change: Option<Change>,
@@ -157,7 +159,8 @@ pub(super) struct Judged {
     pub(super) erased_from: Option<UnixMs>,
 }
 
-/// Works out anew what a stored write is to the set, from the writes that are here now, and records that.
+/// Recomputes a stored write's state in the sync set from the writes that are stored now, and
+/// records it.
 pub(super) fn judge(
     conn: &Connection,
     topic: TopicId,
@@ -188,7 +191,7 @@ pub(super) fn judge(
     Ok(judged)
 }
 
-/// The columns `ends_at` and `reach` of what erases a write.
+/// Returns `ends_at` and `reach` of each write that erases the given one.
 fn list_erasers(
     conn: &Connection,
     topic: TopicId,

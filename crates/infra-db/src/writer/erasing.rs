@@ -1,8 +1,9 @@
-//! Erasing events, so that no file of the database holds their words.
+//! Erases events, so that no file of the database holds their words.
 //!
-//! That has four parts. The connection overwrites what it frees (`connection::set_overwriting`). FTS5 takes the words out
-//! of its pages, where it would only mark them as deleted. The `labels` of those pages lose them too. And the write-ahead
-//! log is emptied. Must never decide which events go.
+//! This takes four steps. The connection overwrites the pages that it frees
+//! (`connection::set_overwriting`). FTS5 removes the words from its pages, instead of only marking
+//! them as deleted. The module `labels` removes them from the labels of those pages. Finally, the
+//! write-ahead log is emptied. Must never decide which events are erased.
 
 pub(crate) mod labels;
 mod neighbours;
@@ -24,7 +25,8 @@ use crate::{
     sql,
 };
 
-// It makes a removal some 26 times slower, so quotas and the erasure of a topic do without it.
+// FTS5's `secure-delete` makes a removal about 26 times slower, so it is off for quotas and for the
+// erasure of a whole topic.
 const SET_SECURE_DELETE: &str = "INSERT INTO terms (terms, rank) VALUES ('secure-delete', ?1)";
 
 const REWRITE: &str = "UPDATE events SET tags = ?2, content = ?3, sig = ?4 WHERE id = ?1";
@@ -32,7 +34,7 @@ const REWRITE: &str = "UPDATE events SET tags = ?2, content = ?3, sig = ?4 WHERE
 const ADD_BYTES: &str = "UPDATE topic_totals SET bytes = MAX(bytes + ?2, 0) WHERE topic = ?1";
 
 impl Writer {
-    /// Erases one batch in a transaction of its own, so that its failure fails no post.
+    /// Erases one batch in a transaction of its own, so that a failure cannot make a post fail.
     pub(super) fn erase(&mut self, selection: &Selection) -> Result<Erased, StoreError> {
         let work = |conn: &Connection| erase(conn, Batch::select(conn, selection)?);
         let erased = self.access.transact(true, work).map_err(|error| {
@@ -85,7 +87,8 @@ fn erase_rows(conn: &Connection, batch: Batch) -> rusqlite::Result<Erased> {
     Ok(erased)
 }
 
-/// Queues what new deletions name, and the new events whose deletion came first. `changes` are those of `fresh`.
+/// Queues the targets of new deletions for erasing, and the new events whose deletion arrived
+/// first. `changes` are the changes that `fresh` has caused.
 pub(super) fn queue_deleted(
     conn: &Connection,
     fresh: &[&Candidate<'_>],
@@ -117,7 +120,8 @@ pub(super) fn queue_deleted(
     Ok(())
 }
 
-/// Makes an erased event whole again for a further topic, which must serve it until it has ended there too.
+/// Restores the content of an erased event when another topic receives it, because that topic must
+/// serve the event until it has ended there too.
 pub(super) fn restore(
     conn: &Connection,
     new: &Candidate<'_>,

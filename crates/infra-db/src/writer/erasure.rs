@@ -9,25 +9,26 @@ use rusqlite::{Connection, params};
 use super::{drafts, full_disk::Room, removal};
 use crate::{connection::set_overwriting, convert::signed_event, sql};
 
-/// Events that are removed at a time.
+/// The number of events that are removed at a time.
 const PAGE: u32 = 256;
 
 const EVENTS: &str = "
     SELECT e.* FROM topic_events t CROSS JOIN events e ON e.id = t.id
     WHERE t.topic = ?1 ORDER BY t.created_at, t.ms, t.id LIMIT ?2";
 
-// The log of a private topic stays whole until the topic goes.
+// Leaves out the statements, so that a private topic's membership log stays complete until the
+// topic itself is erased.
 const EVENTS_BUT_STATEMENTS: &str = "
     SELECT e.* FROM topic_events t CROSS JOIN events e ON e.id = t.id
     WHERE t.topic = ?1
         AND NOT EXISTS (SELECT 1 FROM statements s WHERE s.topic = t.topic AND s.id = t.id)
     ORDER BY t.created_at, t.ms, t.id LIMIT ?2";
 
-/// Pages of the search index that are merged at a time.
+/// The number of pages of the search index that are merged at a time.
 const MERGED_PAGES: i64 = 32;
 
-/// The tables with a column `topic`, except `private_names`, `indexed`, whose rows go with their terms,
-/// and `file_records`, whose rows go with their bytes.
+/// The tables that have a column `topic`, with three exceptions: `private_names` is kept, the rows
+/// of `indexed` are removed with their terms, and those of `file_records` with the files' bytes.
 const TABLES: &[&str] = &[
     "answers",
     "author_posts",
@@ -65,9 +66,9 @@ const TABLES: &[&str] = &[
     "unindexed",
 ];
 
-/// Deletes the topic and the one beside it. SQLite overwrites what it frees meanwhile. Where room is
-/// scarce it overwrites events only in pages that it writes anyway, and the terms are left to
-/// [`merge_some_terms`].
+/// Deletes a topic and the events that were set aside from it, while SQLite overwrites the freed
+/// pages. If the disk is nearly full, it overwrites only pages that it writes anyway, and leaves
+/// the search index to [`merge_some_terms`].
 pub(super) fn erase(conn: &Connection, topic: TopicId, room: Room) -> rusqlite::Result<()> {
     for topic in [topic, topic.aside()] {
         overwriting(conn, room == Room::Enough, || remove_events(conn, topic))?;
@@ -85,7 +86,7 @@ pub(super) fn erase(conn: &Connection, topic: TopicId, room: Room) -> rusqlite::
     Ok(())
 }
 
-/// Removes up to so many events of a topic that is being erased. Returns whether there were any.
+/// Removes up to `limit` events of a topic that is being erased. Returns whether there were any.
 pub(super) fn remove_some(conn: &Connection, topic: TopicId, limit: u32) -> rusqlite::Result<bool> {
     let values = params![topic.0, limit];
     let events = sql::rows(conn, EVENTS_BUT_STATEMENTS, values, signed_event)?;
@@ -111,7 +112,8 @@ pub(super) fn merge_some_terms(
     Ok(conn.total_changes() - before >= 2)
 }
 
-/// Runs `delete` while SQLite overwrites what it frees: all of it, or what costs no further write.
+/// Runs `delete` while SQLite overwrites what it frees: everything if `is_thorough`, and otherwise
+/// only what needs no extra write.
 pub(super) fn overwriting<T>(
     conn: &Connection,
     is_thorough: bool,
@@ -122,7 +124,7 @@ pub(super) fn overwriting<T>(
     }
     set_overwriting(conn, false)?;
     let deleted = delete()?;
-    // An error ends the connection, and this setting with it.
+    // An error above needs no reset, because the writer then replaces the connection.
     set_overwriting(conn, true)?;
     Ok(deleted)
 }

@@ -1,8 +1,8 @@
-//! Inserting the events of a group.
+//! Inserts the events of a batch.
 //!
-//! Owns the rows of events and their order within a group. Its inserts say `OR IGNORE` or `OR FAIL`,
-//! never nothing: a statement that could undo itself alone would keep what it changes twice, while
-//! here an error undoes the whole transaction.
+//! Owns the rows of events and their order within a batch. Every insert says `OR IGNORE` or
+//! `OR FAIL`. With the default, SQLite would keep a statement journal in order to undo that
+//! statement alone, although an error here rolls back the whole transaction.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
@@ -26,24 +26,24 @@ use crate::{
 /// An event in a topic.
 type EventKey = (TopicId, EventId);
 
-/// An event of the group where it appears for the first time.
+/// The first occurrence of an event in the batch.
 pub(super) struct Candidate<'a> {
     pub(super) topic: TopicId,
     pub(super) event: &'a VerifiedEvent,
-    /// Whether it was written here: of such events the database counts the holders.
+    /// Whether this device wrote it. The database counts the receipts of such events.
     pub(super) is_own: bool,
     is_promised: bool,
     pub(super) received_at: UnixMs,
 }
 
-/// What the commits of a group came to.
+/// The results of a batch's commits.
 #[derive(Default)]
 pub(super) struct Inserted {
-    /// The outcome of each.
+    /// The outcome of each commit.
     pub(super) commits: Vec<Vec<Commit>>,
-    /// How the sync sets changed.
+    /// The changes to the sync sets.
     pub(super) changes: Vec<Change>,
-    /// What their topics have come to.
+    /// The new totals of the topics.
     pub(super) totals: Vec<Total>,
 }
 
@@ -83,7 +83,7 @@ pub(super) fn insert(
         }
     }
     sizes::record_current(conn, &changes)?;
-    // Of a peer's events, none behind the horizon is taken.
+    // Check only local events, because a peer's events behind the horizon were dropped above.
     for new in fresh.iter().filter(|c| c.is_promised) {
         if new.event.order().at() < sets.horizon(&new.topic) && !new.event.member().is_keyed() {
             sizes::add_late(conn, new.topic, &ids_column(&[new.event.id()]))?;
@@ -94,8 +94,8 @@ pub(super) fn insert(
     let posts = posts.map(|c| (c.topic, c.event.order(), c.received_at));
     arrivals::record(conn, posts)?;
     if candidates.iter().any(|c| c.is_promised) && fresh.len() < candidates.len() {
-        // An event that is promised now may have come without a promise before. A transaction
-        // that changes nothing would not reach the disk, and so would not take it there.
+        // An event that must now be durable may have been stored earlier without a sync. A
+        // transaction that changes nothing is not synced either, so force a write.
         let same = format!("PRAGMA user_version = {}", migrations::known());
         conn.execute_batch(&same)?;
     }
@@ -107,8 +107,9 @@ pub(super) fn insert(
     })
 }
 
-/// The events of the commits, each once, without those of peers that lie behind the horizon, or
-/// expired so long ago that they were erased. Those of people who are `shut_out` go beside the topic.
+/// Collects the events of the commits, each once. It drops a peer's events that lie behind the
+/// horizon, or expired so long ago that they were erased. The events of people who are `shut_out`
+/// are set aside.
 fn candidates<'a>(
     writes: &'a [Write],
     sets: &SyncSets,
@@ -144,7 +145,7 @@ fn candidates<'a>(
         } else {
             sets.horizon(topic)
         };
-        // The time first: what stands in a slot is not looked for in every event.
+        // Compare the time first, which saves parsing the slot of most events.
         let is_behind = |event: &VerifiedEvent| {
             event.order().at() < horizon && event.member().is_behind(horizon)
         };
@@ -170,7 +171,8 @@ fn candidates<'a>(
     candidates
 }
 
-/// Of several appearances in a group, the first is the new one.
+/// Returns the outcome of each commit. If an event occurs several times in a batch, only the first
+/// counts as new.
 fn outcomes(writes: &[Write], mut new: HashSet<EventKey>) -> Vec<Vec<Commit>> {
     let mut outcomes = Vec::new();
     for write in writes {
@@ -194,7 +196,7 @@ const INSERT_POSITION: &str = "
         (topic, created_at, ms, id, is_post, until, keyed, replaced_at)
     VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)";
 
-/// Returns those that were not there before.
+/// Adds the candidates to their topics, and returns those that were not there before.
 fn insert_positions<'c, 'e>(
     conn: &Connection,
     candidates: &'c [Candidate<'e>],
@@ -229,8 +231,8 @@ const INSERT_EVENT: &str = "
         (id, author, created_at, ms, kind, tags, content, sig, received_at)
     VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)";
 
-/// An event that is in another topic already is not inserted again. Returns how much room each
-/// takes.
+/// Inserts the rows of `events`, except for events that another topic already holds. Returns the
+/// size of each event.
 fn insert_events(conn: &Connection, fresh: &[&Candidate<'_>]) -> rusqlite::Result<Vec<u64>> {
     let mut insert = conn.prepare_cached(INSERT_EVENT)?;
     let mut bytes = Vec::with_capacity(fresh.len());

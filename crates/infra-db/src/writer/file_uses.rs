@@ -1,7 +1,8 @@
-//! Which events name which files, and which set photos.
+//! Records which events name which files, and which set photos.
 //!
-//! Owns the rows of `file_uses` and `photos`, in the transaction of the events. Whatever the order of
-//! arrival, the same uses count. Must never run a statement for a post without files.
+//! Owns the rows of `file_uses` and `photos`, which change in the transaction of the events. The
+//! result does not depend on the order of arrival. Must never run a statement for a post without
+//! files.
 
 use kukuri_domain::{
     SignedEvent, TopicId,
@@ -17,14 +18,15 @@ use crate::{
     sql,
 };
 
-// No query returns a use that ended at 0, but its file stays until the post is erased.
+// Sets the end of a deleted post's uses to 0. No query returns them then, but their files stay
+// until the post is erased.
 const END_USES: &str = "
     UPDATE file_uses INDEXED BY file_uses_by_id SET expires_at = 0
     WHERE topic = ?1 AND id IN (SELECT unhex(wanted.value) FROM json_each(?2) wanted)
         AND author = ?3 AND used_by = 'post'";
 
-// No deletion ends a write to an entry. `?4` says whether it was written here: any other in a private topic may
-// be a thief's.
+// A deletion never ends a write to an entry. `?4` says whether this device wrote the deletion. In a
+// private topic, any other deletion may be a thief's, so the post's uses stay.
 const DELETE_USES: &str = "
     DELETE FROM file_uses INDEXED BY file_uses_by_id
     WHERE topic = ?1 AND id IN (SELECT unhex(wanted.value) FROM json_each(?2) wanted)
@@ -40,7 +42,7 @@ const MARK_EDITED: &str = "
     UPDATE file_uses INDEXED BY file_uses_by_id SET has_edits = 1
     WHERE topic = ?1 AND id = ?2 AND author = ?3";
 
-/// Whether an event is set aside, deleted and edited. `?4` is the topic beside its own.
+/// Selects whether an event is set aside, deleted and edited. `?4` is the id from `TopicId::aside`.
 const HISTORY: &str = "
     SELECT EXISTS (SELECT 1 FROM shut_out WHERE topic = ?4 AND author = ?3),
         EXISTS (SELECT 1 FROM deletions WHERE topic = ?1 AND target = ?2 AND author = ?3),
@@ -67,7 +69,7 @@ pub(super) fn record(conn: &Connection, fresh: &[&Candidate<'_>]) -> rusqlite::R
         ..
     } in fresh
     {
-        // The kind first: what every other event means would be read for nothing.
+        // Check the kind first, to avoid parsing the meaning of every event.
         let has_targets = is_deletion(event.kind()) || event.kind() == EDIT_KIND;
         match has_targets.then(|| event.meaning()) {
             Some(Meaning::Deletion { targets }) => {

@@ -1,7 +1,7 @@
-//! Leaving and erasing a topic on a full disk, and giving an erased topic's room back to the disk.
+//! Leaves or erases a topic on a full disk, and returns an erased topic's space to the disk.
 //!
-//! Owns the second attempt at a group that leaves or erases: with the spare room, and in steps that
-//! each fit into it. Must never spend the spare room on any other group.
+//! If a batch that leaves or erases a topic fails, this module frees the spare room and tries
+//! again, in steps that each fit into it. Must never spend the spare room on any other batch.
 
 use kukuri_domain::TopicId;
 use kukuri_ports::{BookChange, StoreError};
@@ -14,12 +14,12 @@ use crate::{
     spare, sql,
 };
 
-/// The most that is in use in a file that is rebuilt. The copy is made in memory, so that no text
-/// reaches a temporary folder, and posts wait meanwhile.
+/// The largest amount of live data for which the file is rebuilt. The copy is made in memory, so
+/// that no text reaches a temporary folder, and posts have to wait meanwhile.
 const REBUILT_BYTES_MAX: i64 = 256 << 20;
 
-/// By how much the file may have to grow to take the log, where that is kept in check. The log can be
-/// emptied only when the file has that room, so it is well below the spare room.
+/// On a nearly full disk, the log is emptied as soon as that would grow the file by more than this.
+/// A checkpoint needs that much free space, so this is well below the spare room.
 const GROWTH_BYTES_MAX: u64 = 1 << 20;
 
 /// How much a transaction may write.
@@ -30,7 +30,7 @@ pub(super) enum Room {
 }
 
 impl Writer {
-    /// Commits a group. If it leaves or erases a topic, a full disk does not stop it.
+    /// Commits a batch. If it leaves or erases a topic, a full disk does not stop it.
     pub(super) fn commit_group(&mut self, writes: &[Write]) -> Result<Vec<Written>, WriteError> {
         let first = self.commit(writes, Room::Enough);
         let written = match first.map_err(|error| write_error(&self.access.path, error)) {
@@ -52,7 +52,7 @@ impl Writer {
         }
         if let Some(free) = scarce_bytes(&self.access.path) {
             if erased(writes).next().is_some() {
-                // For the next time, which may come before the next start.
+                // Set the spare room aside again, since it may be needed before the next start.
                 spare::keep_spare_room(&self.access.path, free);
             }
             self.limit_growth();
@@ -66,7 +66,7 @@ impl Writer {
             return;
         };
         let bytes = "SELECT page_count * page_size FROM pragma_page_count, pragma_page_size";
-        // After an error, the next write meets it too.
+        // Ignore an error here. The next write will meet it and report it.
         let bytes = sql::integer(conn, bytes).map_or(0, i64::unsigned_abs);
         let file = std::fs::metadata(&self.access.path);
         if file.is_ok_and(|file| bytes > file.len() + GROWTH_BYTES_MAX) {
@@ -123,13 +123,14 @@ impl Writer {
         let used_bytes = (pages - free) * sql::integer(conn, "PRAGMA page_size")?;
         if free * 5 >= pages && used_bytes <= REBUILT_BYTES_MAX {
             conn.execute_batch("PRAGMA temp_store = MEMORY; VACUUM; PRAGMA temp_store = DEFAULT")?;
-            // The file gets shorter with that.
+            // The file shrinks only when the log is emptied.
             self.try_empty_log();
         }
         Ok(())
     }
 
-    /// Whether the log is empty now. The file may have no room for it, or somebody may be reading it.
+    /// Tries to empty the log, and returns whether it succeeded. The file may have no room to grow,
+    /// or a reader may be using the log.
     fn try_empty_log(&mut self) -> bool {
         let conn = connected(&mut self.access.conn, &self.access.path);
         let emptied = conn.and_then(|conn| crate::connection::empty_log(conn));
@@ -149,7 +150,7 @@ fn is_way_out(write: &Write) -> bool {
     }
 }
 
-/// The topics that a group erases.
+/// Returns the topics that a batch erases.
 pub(super) fn erased(writes: &[Write]) -> impl Iterator<Item = TopicId> {
     writes.iter().filter_map(|write| match write {
         Write::Erase(topic) => Some(*topic),

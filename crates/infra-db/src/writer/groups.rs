@@ -1,8 +1,8 @@
-//! What changes in a private topic.
+//! Stores the changes to a private topic.
 //!
-//! Owns the order of its statements and the rows of its secrets, which come sealed. Must never leave
-//! a copy of a forgotten secret in the file: while secrets change, SQLite overwrites what it frees.
-//! The log is the writer's matter.
+//! Owns the order of its statements and the rows of its secrets, which arrive sealed. Must never
+//! leave a copy of a forgotten secret in the file, so SQLite overwrites what it frees. The writer
+//! empties the write-ahead log afterwards.
 
 use kukuri_domain::{TopicId, VerifiedEvent, topic::GroupId};
 use kukuri_ports::GroupSecretName;
@@ -25,7 +25,7 @@ const LEARN: &str = "
 #[cfg(test)]
 pub(super) const QUERIES: &[&str] = &[RECORD_STATEMENT, FORGET];
 
-/// Records the statements, which are events already; then deletes and adds secrets.
+/// Records the statements, which are already stored as events. Then deletes and adds secrets.
 pub(super) fn change(
     conn: &Connection,
     (topic, group): (TopicId, GroupId),

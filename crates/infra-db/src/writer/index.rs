@@ -1,8 +1,8 @@
-//! The search index, a batch at a time.
+//! Adds posts to the search index, a batch at a time.
 //!
-//! Owns the move of posts from the queue into the index, in one transaction each, so that a
-//! search sees every post in one of the two. Must never be in the way of a commit: the
-//! writer calls it when it is idle, and a batch is small.
+//! Each batch moves from the queue into the index in one transaction, so a search finds every post
+//! in one of the two. Must never hold up a commit: the writer indexes when it is idle, and a batch
+//! is small.
 
 use std::{
     collections::{BTreeMap, HashSet},
@@ -17,11 +17,13 @@ use rusqlite::{Connection, Row, ToSql, params, params_from_iter};
 use super::reading::{Waiting, waiting};
 use crate::{sql, terms};
 
-/// Posts in one batch, for which a local post may have to wait. As many as go into one statement:
-/// before each further one FTS5 would write out what it gathered, and later merge it again.
+/// The number of posts in one batch, for which a local post may have to wait. They fit into one
+/// statement; before each further statement, FTS5 would flush its buffer and later have to merge
+/// it.
 pub(super) const BATCH: usize = 1_024;
 
-/// Rows of one statement, greatest first: a text for every number would be one too many.
+/// The row counts for which an insert statement is prepared, largest first. A statement for every
+/// count would overflow the statement cache.
 const ROWS: [usize; 5] = [BATCH, 256, 32, 4, 1];
 
 /// A post as the index takes it.
@@ -60,7 +62,7 @@ impl Split {
         }
     }
 
-    /// Each post with the position that it asks for.
+    /// Returns each post with its preferred position in the index.
     fn documents(&self) -> Vec<(i64, Document<'_>)> {
         let terms = self.ranges.iter().map(|range| &self.terms[range.clone()]);
         let posts = self.posts.iter().zip(terms);
@@ -72,21 +74,21 @@ impl Split {
 
 /// A batch whose texts are being split.
 pub(super) struct Splitting {
-    /// Its last post in the queue.
+    /// The queue position of its last post.
     last: i64,
     posts: usize,
     split: JoinHandle<Split>,
 }
 
-/// Moves one batch into the index; returns how many posts that were. The next batch, if it is a
-/// full one, is left in `ahead`: its texts are split while this one is written.
+/// Moves one batch into the index, and returns its number of posts. If the next batch is full, it
+/// is left in `ahead`, so that its texts are split while this one is written.
 pub(super) fn advance(conn: &Connection, ahead: &mut Option<Splitting>) -> rusqlite::Result<usize> {
     let batch = match ahead.take() {
         Some(batch) => Some(batch),
         None => split(conn, 0)?,
     };
     let Some(batch) = batch else {
-        // What else waits is not held any more.
+        // Any rows left in the queue refer to events that have been removed or erased.
         sql::execute(conn, "DELETE FROM unindexed", [])?;
         return Ok(0);
     };
@@ -101,7 +103,7 @@ pub(super) fn advance(conn: &Connection, ahead: &mut Option<Splitting>) -> rusql
     Ok(batch.posts)
 }
 
-/// Begins with the texts of the posts that come after a position in the queue.
+/// Starts a thread that splits the texts of the next posts in the queue after `after`.
 fn split(conn: &Connection, after: i64) -> rusqlite::Result<Option<Splitting>> {
     let batch = waiting(conn, after, BATCH)?;
     Ok(batch.last().map(|post| post.seq).map(|last| Splitting {
@@ -117,8 +119,8 @@ const TAKEN: &str = "
 #[cfg(test)]
 pub(super) const QUERIES: &[&str] = &[TAKEN, POSITIONS, FORGET_POSITIONS, UNQUEUE];
 
-/// Gives each document a position of its own: the next free one if its own is taken. In their
-/// order, since FTS5 writes out what it gathered whenever a position is lower than the last.
+/// Gives each document a unique position: its preferred one, or else the next free one. Returns
+/// them sorted, because FTS5 flushes its buffer whenever a position is lower than the previous one.
 fn free_positions<'a>(
     conn: &Connection,
     mut documents: Vec<(i64, Document<'a>)>,
@@ -135,10 +137,10 @@ fn free_positions<'a>(
         let mut displaced = Vec::new();
         for (position, document) in documents {
             if let Some(own) = document.post.indexed_at {
-                // A table without content takes further terms for a row that it has.
+                // A contentless FTS5 table accepts more terms for an existing row.
                 assigned.insert(own, document);
             } else if taken.contains(&position) || assigned.contains_key(&position) {
-                // Beyond the last position there is none; it begins anew at the first.
+                // Wrap around after the last position.
                 displaced.push((position.checked_add(1).unwrap_or(0), document));
             } else {
                 assigned.insert(position, document);
@@ -168,7 +170,7 @@ fn insert(conn: &Connection, documents: &BTreeMap<i64, Document<'_>>) -> rusqlit
 
 const INSERT_POSITION: &str = "INSERT OR FAIL INTO indexed (place, topic, id) VALUES (?1, ?2, ?3)";
 
-/// The statement that takes so many documents.
+/// Builds the statement that inserts `rows` documents.
 fn insert_terms(rows: usize) -> String {
     let rows = vec!["(?, ?)"; rows].join(", ");
     format!("INSERT OR FAIL INTO terms (rowid, words) VALUES {rows}")
@@ -200,7 +202,7 @@ const UNQUEUE: &str = "
     DELETE FROM unindexed WHERE place IN (SELECT wanted.value FROM json_each(?1) wanted)
     RETURNING place";
 
-/// Takes events out of the index, which has to be told the terms that it was given for each.
+/// Removes events from the index. FTS5 must be given the same terms with which each was added.
 pub(super) fn remove(
     conn: &Connection,
     topic: TopicId,
@@ -215,7 +217,7 @@ pub(super) fn remove(
     let read = |row: &Row<'_>| -> rusqlite::Result<(i64, EventId)> {
         Ok((row.get(0)?, EventId(row.get(1)?)))
     };
-    // In the order of positions: FTS5 writes out what it gathered whenever one is lower.
+    // Sort by position, because FTS5 flushes its buffer whenever a position is lower than the last.
     let mut found = BTreeMap::new();
     for (position, id) in sql::rows(conn, POSITIONS, params![topic.0, wanted], read)? {
         if let Some(event) = events.iter().find(|event| event.id() == id) {

@@ -65,7 +65,7 @@ const CLEAR_AUTHOR: &str = "
 
 const TOPICS: &str = "SELECT topic FROM late_totals totals WHERE posts > 0";
 
-// A reading has only the start of each id, so this goes through the late posts of the topic.
+// A reading lists only a prefix of each id, so this scans all late posts of the topic.
 const ALL: &str = "SELECT created_at, ms, id FROM late_posts WHERE topic = ?1";
 
 #[cfg(test)]
@@ -101,7 +101,8 @@ pub(super) fn history_end(
     Ok(latest)
 }
 
-/// Makes the new posts late that lie behind their topic's mark, and clears those that new deletions name.
+/// Marks the new posts behind their topic's read mark as late, and clears the late posts that new
+/// deletions name.
 pub(super) fn record_new(
     conn: &Connection,
     fresh: &[&Candidate<'_>],
@@ -130,7 +131,7 @@ pub(super) fn record_new(
     Ok(())
 }
 
-/// Makes these posts of others late, except those that are history, or that a device has read.
+/// Marks these posts of other people as late, unless they are history or a device has read them.
 pub(super) fn add(
     conn: &Connection,
     topic: TopicId,

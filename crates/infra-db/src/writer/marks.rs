@@ -32,7 +32,7 @@ const AFTER: &str = "
 
 const SET_UNREAD: &str = "UPDATE topic_totals SET unread = ?2 WHERE topic = ?1";
 
-/// The newest post up to a position that is not an own one from after a time.
+/// Selects the newest post up to a position, skipping own posts that are dated after `?5`.
 const TRUSTED: &str = "
     SELECT t.created_at, t.ms, t.id FROM topic_events t
     WHERE t.topic = ?1 AND t.is_post AND (t.created_at, t.ms, t.id) <= (?2, ?3, ?4)
@@ -41,7 +41,7 @@ const TRUSTED: &str = "
                 WHERE o.topic = t.topic AND o.created_at = t.created_at AND o.ms = t.ms AND o.id = t.id))
     ORDER BY t.created_at DESC, t.ms DESC, t.id DESC LIMIT 1";
 
-/// The posts of others than `?8` after one position and up to another, newest first.
+/// Selects the posts between two positions whose author is not `?8`, newest first.
 const PASSED: &str = "
     SELECT t.created_at, t.ms, t.id, e.author FROM topic_events t CROSS JOIN events e ON e.id = t.id
     WHERE t.topic = ?1 AND t.is_post AND e.author IS NOT ?8
@@ -62,7 +62,8 @@ pub(super) fn read_mark(conn: &Connection, topic: TopicId) -> rusqlite::Result<O
 /// The read marks of the topics that get posts, by topic. They must be read before those posts are inserted.
 pub(super) type MarksBefore = BTreeMap<TopicId, Option<EventOrder>>;
 
-/// Reads the mark of each topic that gets a post, and moves it back if it is not to be trusted.
+/// Reads the mark of each topic that gets a post, and moves it back if it rests on own posts that
+/// are dated ahead.
 pub(super) fn before_arrivals(
     conn: &Connection,
     candidates: &[Candidate<'_>],
@@ -149,7 +150,7 @@ impl Marks<'_> {
         }
         let theirs = reading.mark(self.now);
         if let Some(theirs) = theirs {
-            // History is not even read from the disk.
+            // Start after the history, so that its posts are not read from the disk at all.
             let end = late::history_end(self.conn, self.topic, self.now)?.max(missed_before);
             let from = ours.max(Some(EventOrder::before(end)));
             let passed = self.passed(from, theirs, usize::MAX)?;
@@ -162,7 +163,8 @@ impl Marks<'_> {
         Ok(())
     }
 
-    /// The mark itself, unless it rests on own posts that are dated ahead: then the last post before them.
+    /// Returns `mark`, unless it rests on own posts that are dated ahead. Then it returns the last
+    /// post before those.
     fn trusted(&self, mark: Option<EventOrder>) -> rusqlite::Result<Option<EventOrder>> {
         let Some(ahead) = mark.filter(|mark| mark.at().is_ahead_of(self.now)) else {
             return Ok(mark);
@@ -173,7 +175,7 @@ impl Marks<'_> {
         sql::first(self.conn, TRUSTED, values, event_order)
     }
 
-    /// Stores the mark, and counts the posts after it anew: ordinarily there are none.
+    /// Stores the mark, and recounts the posts after it. Usually there are none.
     fn set(&self, mark: Option<EventOrder>) -> rusqlite::Result<()> {
         let (created_at, ms, id) = mark.map_or(BEFORE_ALL, mark_of);
         let values = params![self.topic.0, created_at, ms, id];
@@ -208,7 +210,8 @@ impl Marks<'_> {
         sql::rows(self.conn, PASSED, values, post)
     }
 
-    /// The history of others among the newest `limit` posts up to a position, oldest first.
+    /// Returns the posts of other people that count as history, among the newest `limit` posts up
+    /// to a position, oldest first.
     fn history_up_to(&self, to: EventOrder, limit: usize) -> rusqlite::Result<Vec<EventOrder>> {
         let end = late::history_end(self.conn, self.topic, self.now)?;
         // Own posts count towards the limit, or this would go through all of them.

@@ -1,8 +1,8 @@
-//! Which new events belong to the sync set, and which stored ones they end.
+//! Records which new events belong to the sync set, and which stored events they end.
 //!
-//! Owns the statements that record it, in the transaction of the events; the rules are
-//! [`kukuri_domain::event::membership`]'s. Must never ask when an event came: whatever the order
-//! of arrival, the same rows result.
+//! The statements run in the transaction of the events, and [`kukuri_domain::event::membership`]
+//! has the rules. Must never depend on when an event arrived: every order of arrival gives the same
+//! rows.
 
 use std::collections::BTreeMap;
 
@@ -27,21 +27,21 @@ pub(crate) struct Fresh {
     author: AuthorId,
     kind: u16,
     slot: Option<String>,
-    /// What it takes back.
+    /// The events that it deletes.
     targets: Vec<EventId>,
     /// What it writes to an entry.
     written: Option<Written>,
     member: Member,
-    /// Whether its row says that already.
+    /// Whether its row already holds the values of `member`.
     is_recorded: bool,
 }
 
-/// How a topic's set changed.
+/// A change to a topic's sync set.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Change {
     pub(crate) topic: TopicId,
     pub(crate) member: Member,
-    /// What an event that was stored before was to the set until now.
+    /// The event's previous state in the set, if it was stored before.
     pub(crate) was: Option<Member>,
 }
 
@@ -66,9 +66,9 @@ macro_rules! fresh_of {
 }
 
 impl Fresh {
-    // By an earlier schema.
+    // For migrations: the event's row does not have its state in the set yet.
     fresh_of!(of, SignedEvent, false);
-    // It was inserted as what it is by itself.
+    // For new events: the row has the state that follows from the event alone.
     fresh_of!(of_verified, VerifiedEvent, true);
 
     fn id(&self) -> EventId {
@@ -108,11 +108,11 @@ pub(crate) fn record(conn: &Connection, fresh: &[Fresh]) -> rusqlite::Result<Vec
 
 struct Noting<'a> {
     conn: &'a Connection,
-    /// The new ones.
+    /// The state of each new event.
     members: BTreeMap<(TopicId, EventId), Member>,
-    /// What their rows say.
+    /// The state that the rows of the new events hold.
     recorded: BTreeMap<(TopicId, EventId), Member>,
-    /// What rows of others say.
+    /// The state of older events whose rows have already been read.
     read: BTreeMap<(TopicId, EventId), Member>,
     changed: Vec<Change>,
 }
@@ -145,7 +145,7 @@ const MEMBER: &str = "
     SELECT created_at, ms, id, keyed, until, replaced_at FROM topic_events
     WHERE topic = ?1 AND created_at = ?2 AND ms = ?3 AND id = ?4";
 
-// One event at a time: of a list, SQLite would go through the whole topic for each.
+// Updates one event at a time. Given a list, SQLite would scan the whole topic for each.
 const SET: &str = "
     UPDATE topic_events SET until = ?5, keyed = ?6, replaced_at = ?7
     WHERE topic = ?1 AND created_at = ?2 AND ms = ?3 AND id = ?4";
@@ -170,7 +170,7 @@ impl Noting<'_> {
         Ok(())
     }
 
-    /// Ends new events that were taken back before they came, or together with their deletion.
+    /// Ends the new events whose deletion arrived earlier or in the same batch.
     fn look_for_deletions(&mut self, fresh: &[Fresh]) -> rusqlite::Result<()> {
         let mut topics: BTreeMap<TopicId, BTreeMap<EventId, &Fresh>> = BTreeMap::new();
         for new in fresh {
@@ -201,7 +201,7 @@ impl Noting<'_> {
         Ok(())
     }
 
-    /// Ends what a deletion names, as far as it is here.
+    /// Ends the targets of a deletion, as far as they are stored.
     fn delete(&mut self, new: &Fresh) -> rusqlite::Result<()> {
         if new.targets.is_empty() {
             return Ok(());
@@ -209,7 +209,7 @@ impl Noting<'_> {
         let values = params![new.topic.0, ids_column(&new.targets), new.author.0];
         let read = |row: &Row<'_>| Ok((event_order(row)?, row.get(3)?, row.get(4)?));
         for (order, was_keyed, kind) in sql::rows(self.conn, TARGETS, values, read)? {
-            // Of a new one the row does not say so yet.
+            // The row of a new event is not up to date yet.
             let is_keyed = match self.members.get(&(new.topic, order.id)) {
                 Some(new) => new.is_keyed(),
                 None => was_keyed,
@@ -223,7 +223,7 @@ impl Noting<'_> {
         Ok(())
     }
 
-    /// Settles which of those in the same slot counts.
+    /// Decides which of the events in the same slot is current.
     fn replace(&mut self, new: &Fresh) -> rusqlite::Result<()> {
         let Some(slot) = &new.slot else {
             return Ok(());
@@ -248,7 +248,7 @@ impl Noting<'_> {
         Ok(())
     }
 
-    /// Settles which write to each key counts, and which lost.
+    /// Decides which write to each key wins, and which lose.
     fn merge(&mut self, fresh: &[Fresh]) -> rusqlite::Result<()> {
         let mut topics: BTreeMap<TopicId, Vec<&Written>> = BTreeMap::new();
         for new in fresh {
@@ -292,7 +292,7 @@ impl Noting<'_> {
         Ok(())
     }
 
-    /// What a stored event is to the set; none if it is not stored.
+    /// Returns an event's state in the sync set, or `None` if the event is not stored.
     fn stored(&self, topic: TopicId, order: EventOrder) -> rusqlite::Result<Option<Member>> {
         match self.read.get(&(topic, order.id)) {
             Some(known) => Ok(Some(*known)),
@@ -321,7 +321,7 @@ impl Noting<'_> {
     }
 }
 
-/// What a stored event is to the set, by its row.
+/// Reads an event's state in the sync set from its row.
 pub(super) fn stored(
     conn: &Connection,
     topic: TopicId,
@@ -331,8 +331,8 @@ pub(super) fn stored(
     sql::first(conn, MEMBER, params![topic.0, created_at, ms, id], member)
 }
 
-/// What an event is to the set, by the columns `created_at`, `ms`, `id`, `keyed`, `until` and
-/// `replaced_at`.
+/// Reads an event's state in the sync set from the columns `created_at`, `ms`, `id`, `keyed`,
+/// `until` and `replaced_at`.
 pub(crate) fn member(row: &Row<'_>) -> rusqlite::Result<Member> {
     Ok(Member {
         order: event_order(row)?,
@@ -341,7 +341,7 @@ pub(crate) fn member(row: &Row<'_>) -> rusqlite::Result<Member> {
     })
 }
 
-/// Records in its row what an event is to the set.
+/// Writes an event's state in the sync set to its row.
 pub(super) fn set(conn: &Connection, topic: TopicId, member: Member) -> rusqlite::Result<()> {
     let (created_at, ms, id) = position_of(member.order);
     let (until, keyed, replaced_at) = columns_of(member);
@@ -350,7 +350,7 @@ pub(super) fn set(conn: &Connection, topic: TopicId, member: Member) -> rusqlite
     Ok(())
 }
 
-/// What the columns `keyed` and `replaced_at` say.
+/// Converts the columns `keyed` and `replaced_at` into a standing.
 pub(super) fn standing(is_keyed: bool, replaced_at: Option<UnixMs>) -> Standing {
     match (is_keyed, replaced_at) {
         (false, _) => Standing::Free,
@@ -359,7 +359,7 @@ pub(super) fn standing(is_keyed: bool, replaced_at: Option<UnixMs>) -> Standing 
     }
 }
 
-/// What the columns `until`, `keyed` and `replaced_at` say of a member.
+/// Converts a set member into the columns `until`, `keyed` and `replaced_at`.
 pub(super) fn columns_of(member: Member) -> (Option<i64>, bool, Option<i64>) {
     let column = |at: Option<UnixMs>| at.map(|at| to_column(at.0));
     let replaced_at = match member.standing {
@@ -369,7 +369,7 @@ pub(super) fn columns_of(member: Member) -> (Option<i64>, bool, Option<i64>) {
     (column(member.until), member.is_keyed(), column(replaced_at))
 }
 
-/// A whole number that is never negative.
+/// Reads a column as a time. A negative value becomes 0.
 pub(super) fn time(row: &Row<'_>, column: usize) -> rusqlite::Result<UnixMs> {
     row.get(column).map(unix)
 }

@@ -1,8 +1,8 @@
-//! What is remembered about peers and DHT nodes.
+//! Remembers peers and DHT nodes.
 //!
-//! Owns the rules: what success and failure do to a score, how many peers a topic remembers,
-//! when one is forgotten. Forgetting happens only when another peer was just reached: after a
-//! long absence the old peers are all there is.
+//! Owns the rules for a peer's score, for the number of peers that a topic remembers, and for
+//! forgetting one. A peer is forgotten only when another has just been reached, because after a
+//! long absence the old peers are the only ones known.
 
 use std::collections::HashSet;
 
@@ -30,7 +30,8 @@ const NEWEST_KEPT: u32 = 20;
 /// while alone, that is some weeks of ordinary use.
 const FORGET_AFTER_FAILURES: u32 = 20;
 
-/// Bounds of a score: a few failures end a long good record, and one success a bad one.
+/// The bound of a score, so that a few failures outweigh a long good record, and one success a bad
+/// one.
 const SCORE_MAX: i64 = 10;
 
 const RECORD: &str = "
@@ -48,7 +49,7 @@ pub(super) fn record_contact(
     let known = known_peer::Entity::find_by_id((topic.0.to_vec(), peer.0.to_vec()));
     let known = entities::all(conn, &known)?.pop();
     let row = match (contact, known) {
-        // It was never a member, as far as we know.
+        // Do not record a failure of a peer that was never known as a member.
         (PeerContact::Failed, None) => return Ok(()),
         (PeerContact::Failed, Some(known)) => failed(known, at),
         (PeerContact::Reached(latest), known) => reached(topic, peer, latest, known, at)?,

@@ -1,8 +1,8 @@
-//! What follows for a reader when events come, or their author is muted.
+//! Updates the reader's view when events arrive or an author is muted.
 //!
-//! Owns the numbers of a topic, which are kept in the transaction of the events that they count,
-//! and the queue of the search index. Must never count an event twice: it is given those only
-//! that are new in their topic.
+//! Owns a topic's counters, which change in the transaction of the events that they count, and the
+//! queue of the search index. Must never count an event twice, so it receives only events that are
+//! new in their topic.
 
 use std::collections::BTreeMap;
 
@@ -28,7 +28,7 @@ use crate::{
     sql,
 };
 
-/// What a topic gained in a group.
+/// The amounts by which a topic grew in one batch.
 #[derive(Default)]
 pub(super) struct Gain {
     events: i64,
@@ -39,27 +39,27 @@ pub(super) struct Gain {
     clock: Option<Hlc>,
 }
 
-/// What an event takes beside its texts: its row, its positions in the indexes and their slack. With
-/// the texts of posts counted twice, because they are in the search index as well, 100,000 posts of
-/// 300 bytes come to what their file takes.
+/// The overhead of an event beside its texts: its row, its index entries and their slack. It is
+/// calibrated so that the estimate for 100,000 posts of 300 bytes matches their file. A post's text
+/// counts twice, because the search index holds it too.
 const ROW_BYTES: usize = 512;
 
-/// About how much an event takes.
+/// Estimates the bytes that an event takes in the file.
 pub(super) fn bytes_of(kind: u16, tags: usize, content: usize) -> u64 {
     (ROW_BYTES + tags + content * (1 + usize::from(is_post(kind)))) as u64
 }
 
-/// What a topic has come to.
+/// A topic's totals after a batch.
 pub(super) struct Total {
     pub(super) topic: TopicId,
-    /// How much of it counts towards the ceiling.
+    /// The bytes that count towards the quota.
     pub(super) bytes: u64,
-    /// The greatest clock of all its entries, if some came.
+    /// The greatest logical timestamp of all its entries, if the batch had any entries.
     pub(super) clock: Option<Hlc>,
 }
 
 impl Total {
-    /// The total of a row with that size, `entry_ms` and `entry_counter`.
+    /// Reads the totals from a row that has the size, `entry_ms` and `entry_counter`.
     pub(super) fn of(topic: TopicId, row: &Row<'_>) -> rusqlite::Result<Self> {
         let bytes: i64 = row.get(0)?;
         let clock = Hlc {
@@ -75,8 +75,8 @@ impl Total {
     }
 }
 
-/// Records new posts for their author's pages and for the search index, and what new events say about
-/// others. `bytes` is how much room each of them takes; returns what topics gain.
+/// Records new posts for their author's pages and for the search index, and the references of new
+/// events. `bytes` has the size of each event. Returns how much each topic grew.
 pub(super) fn record_new(
     conn: &Connection,
     fresh: &[&Candidate<'_>],
@@ -104,7 +104,7 @@ pub(super) fn record_new(
     Ok(gains)
 }
 
-/// Counts what topics gained; returns what they have come to.
+/// Adds the gains to the topics' totals, and returns the new totals.
 pub(super) fn count(
     conn: &Connection,
     gains: BTreeMap<TopicId, Gain>,
@@ -131,7 +131,7 @@ pub(super) fn count(
     Ok(totals)
 }
 
-/// Records what the new events say about others.
+/// Records the replies, edits, reactions, deletions and profiles among the new events.
 fn record_said(
     conn: &Connection,
     fresh: &[&Candidate<'_>],
@@ -171,7 +171,7 @@ const GAIN: &str = "
             WHEN (excluded.entry_ms, excluded.entry_counter) > (entry_ms, entry_counter)
             THEN excluded.entry_counter ELSE entry_counter END";
 
-// For `RETURNING` SQLite would make a temporary table in each commit.
+// A separate query, because for `RETURNING` SQLite would create a temporary table in each commit.
 const TOTAL: &str = "
     SELECT bytes - current_bytes - spared_bytes, entry_ms, entry_counter
     FROM topic_totals WHERE topic = ?1";
@@ -251,7 +251,7 @@ const WAITING: &str = concat!(
 #[cfg(test)]
 pub(super) const QUERIES: &[&str] = &[TOTAL, WAITING];
 
-/// The first of those that wait after a position in the queue.
+/// Returns up to `limit` queued posts after the queue position `after`.
 pub(super) fn waiting(
     conn: &Connection,
     after: i64,

@@ -1,7 +1,7 @@
-//! Taking events out of a topic.
+//! Removes events from a topic.
 //!
-//! Owns the list of all rows that belong to an event, in every table. Must never decide which events
-//! go.
+//! Owns the list of all rows that belong to an event, in every table. Must never decide which
+//! events are removed.
 
 use std::collections::BTreeSet;
 
@@ -17,7 +17,7 @@ use crate::{
     first_seen, sql,
 };
 
-/// Removes these events from a topic, with all that hangs on them.
+/// Removes these events from a topic, with all rows that derive from them.
 pub(super) fn remove(
     conn: &Connection,
     topic: TopicId,
@@ -33,7 +33,8 @@ pub(super) fn remove(
     removal.forget()
 }
 
-/// Removes the rows that follow from what an event says. Its place in the topic and in its thread stays.
+/// Removes the rows that derive from an event's content. Its position in the topic and in its
+/// thread stays.
 pub(super) fn remove_content(
     conn: &Connection,
     topic: TopicId,
@@ -48,7 +49,7 @@ pub(super) fn remove_content(
     removal.forget_content()
 }
 
-/// Events that go together.
+/// A set of events that are removed together.
 struct Removal<'a> {
     conn: &'a Connection,
     topic: TopicId,
@@ -67,7 +68,7 @@ const FORGET_WAITING: &str = "
         AND NOT EXISTS (SELECT 1 FROM answers a
             WHERE a.topic = missing_roots.topic AND a.root = missing_roots.root)";
 
-// Answers whose post goes stand for themselves from now on.
+// Replies whose root is removed become top-level posts.
 const ORPHANED: &str = "
     UPDATE topic_events SET is_post = 1
     WHERE topic = ?1 AND (created_at, ms, id) IN (
@@ -131,7 +132,7 @@ const FORGET_TOPIC_EVENTS: &str = "
         SELECT ?1, e.created_at, e.ms, e.id FROM json_each(?2) wanted
         CROSS JOIN events e ON e.id = unhex(wanted.value))";
 
-// Not those that another topic holds.
+// Deletes the events, except those that another topic holds.
 const FORGET_EVENTS: &str = "
     DELETE FROM events
     WHERE id IN (SELECT unhex(wanted.value) FROM json_each(?1) wanted)
@@ -149,7 +150,8 @@ const FORGET_TAKEN_BACK: &str = "
     WHERE (topic, target, author, at) IN (
         SELECT ?1, unhex(wanted.value), ?3, ?4 FROM json_each(?2) wanted)";
 
-// A deletion that claims to be older than what it names hides that as long as it is here.
+// Keeps the row while the target is stored, so that a deletion that is dated before its target goes
+// on hiding it.
 const FORGET_DELETION: &str = "
     DELETE FROM deletions
     WHERE (topic, target, author) IN (
@@ -234,7 +236,7 @@ impl Removal<'_> {
         Ok(())
     }
 
-    /// A statement about the topic and these ids.
+    /// Runs a statement whose parameters are the topic and these ids.
     fn of_topic(&self, text: &str, ids: &str) -> rusqlite::Result<()> {
         self.run(text, params![self.topic.0, ids])
     }
@@ -259,7 +261,8 @@ impl Removal<'_> {
         self.of_topic(WAIT_AGAIN, &self.ids)
     }
 
-    /// What the events ended, and what ended them.
+    /// Removes the rows about slots and deletions, both those that these events caused and those
+    /// that name them.
     fn forget_endings(&self) -> rusqlite::Result<()> {
         for event in self.events {
             let (created_at, ms, id) = position_of(event.order());

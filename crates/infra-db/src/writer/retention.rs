@@ -1,9 +1,9 @@
-//! Keeping topics to their ceiling.
+//! Keeps topics within their quota.
 //!
-//! Owns the horizon of each topic, and the order of the steps that follow its move: counting what lies
-//! behind it (`sizes`) and removing that (`sweep`). Steps run between
-//! the commits, and each is one transaction. The file has the horizon before anything behind it goes, and
-//! the next start goes on from there. Must never touch a horizon before it knows who the user is.
+//! Owns each topic's horizon, and the order of the steps after it moves: count the events behind it
+//! (`sizes`), then remove them (`sweep`). Each step is one transaction, and runs between commits.
+//! The horizon is stored before anything behind it is removed, so the next start can continue the
+//! work. Must never move a horizon before it knows who the user is.
 
 use std::{
     collections::{BTreeSet, VecDeque},
@@ -21,53 +21,54 @@ use super::{
 };
 use crate::{convert::to_column, groups, sql};
 
-/// Events that are removed in one transaction, for which a local post may have to wait.
+/// The most events that one transaction removes. A local post may have to wait for it.
 pub(super) const BATCH: u32 = 256;
 
 /// Events that are measured at a time, at most.
 const MEASURED_MAX: u64 = 4_096;
 
-/// How long a topic is let be that is above its ceiling with nothing to remove, in milliseconds.
+/// The time, in milliseconds, for which a topic is skipped if it exceeds its quota but has nothing
+/// to remove.
 const QUIET_MS: u64 = 60_000;
 
-/// What is being done about a topic.
+/// The current step of the work on a topic.
 enum Step {
-    /// Looks in the file for what is to be done.
+    /// Reads the topic's totals to decide the next step.
     Look,
-    /// Finds the time before which there is as much as has to go.
+    /// Finds the horizon that frees enough bytes.
     Measure(Measured),
     /// Removes what lies before the horizon.
     Sweep(Sweep),
 }
 
-/// What a horizon would free.
+/// A candidate horizon, and the bytes that it would free.
 #[derive(Clone, Copy)]
 struct Measured {
     horizon: UnixMs,
     freed: u64,
 }
 
-/// What a step came to.
+/// The result of a step.
 pub(super) enum Outcome {
     Nothing,
     /// The topic has a new horizon.
     Moved(TopicId, UnixMs),
-    /// Events went.
+    /// Events were removed.
     Removed,
 }
 
-/// The topics that have to be kept to the ceiling.
+/// The state of the work on the topics that exceed their quota.
 pub(super) struct Retention {
     ceiling: u64,
-    /// Whether private topics have no ceiling.
+    /// Whether private topics have no quota.
     exempts_private: bool,
-    /// The topics above the ceiling that have turned out to be exempt from it.
+    /// The topics above the quota that have turned out to be exempt from it.
     exempt: BTreeSet<TopicId>,
     user: Option<AuthorId>,
     work: Option<(TopicId, Step)>,
-    /// Above the ceiling, or not swept up to the horizon.
+    /// The topics that exceed their quota, or are not yet swept up to their horizon.
     due: VecDeque<TopicId>,
-    /// Let be until then.
+    /// The topics that are skipped, each until the given time.
     quiet: Vec<(TopicId, u64)>,
 }
 
@@ -77,7 +78,7 @@ const LEFT_TO_DO: &str = "
         OR totals.swept_until < totals.horizon";
 
 impl Retention {
-    /// `ceiling` is `None` where horizons are to stay as they are.
+    /// With a `ceiling` of `None`, no horizon moves.
     pub(super) fn new(ceiling: Option<u64>, exempts_private: bool) -> Self {
         Self {
             ceiling: ceiling.unwrap_or(u64::MAX),
@@ -90,7 +91,7 @@ impl Retention {
         }
     }
 
-    /// Finds what an earlier process left.
+    /// Finds the topics on which an earlier process left work unfinished.
     pub(super) fn load(&mut self, conn: &Connection) -> rusqlite::Result<()> {
         let read = |row: &Row<'_>| row.get(0).map(TopicId);
         self.due = sql::rows(conn, LEFT_TO_DO, [to_column(self.ceiling)], read)?.into();
@@ -106,8 +107,8 @@ impl Retention {
         self.user
     }
 
-    /// Takes up the topics that were let be long enough: a flooded one gets no commit that would remind of
-    /// it. Returns how long the next of the others still waits.
+    /// Queues the skipped topics whose wait is over. A flooded topic refuses commits, so nothing
+    /// else would queue it. Returns the time until the next of the others is due.
     pub(super) fn wake(&mut self, now: UnixMs) -> Option<Duration> {
         // After the clock was set back, `until` may lie far ahead.
         let waits = now.0 + 1..=now.0.saturating_add(QUIET_MS);
@@ -123,7 +124,7 @@ impl Retention {
         self.user.is_some() && (self.work.is_some() || !self.due.is_empty())
     }
 
-    /// The recent events of topics take this much now.
+    /// Takes the new sizes of topics, and queues those that exceed their quota.
     pub(super) fn record(&mut self, totals: impl IntoIterator<Item = (TopicId, u64)>, now: UnixMs) {
         self.wake(now);
         for (topic, bytes) in totals {
@@ -152,7 +153,8 @@ impl Retention {
         }
     }
 
-    /// Begins anew after an error, of which the caller has told.
+    /// Drops the current step after an error, which the caller has logged, and skips its topic for
+    /// a while.
     pub(super) fn give_up(&mut self, now: UnixMs) {
         if let Some((topic, _)) = self.work.take() {
             self.quiet.push((topic, now.0.saturating_add(QUIET_MS)));
@@ -180,13 +182,14 @@ impl Retention {
         };
         self.work = next.map(|step| (topic, step));
         if self.work.is_none() {
-            // It may have grown meanwhile, or what went was not enough.
+            // Check the size again: the topic may have grown meanwhile, or too little was removed.
             self.record([(topic, totals(conn, topic)?.recent_bytes)], now);
         }
         Ok(outcome)
     }
 
-    /// Finishes with the present horizon before it looks for the next.
+    /// Chooses the next step. It finishes the work on the current horizon before it measures a new
+    /// one.
     fn look(
         &mut self,
         conn: &Connection,
@@ -215,7 +218,8 @@ impl Retention {
         Ok((Outcome::Nothing, is_above.then_some(measure)))
     }
 
-    /// Looks at the next events, and moves the horizon when it has seen enough or all.
+    /// Measures the next page of events. Moves the horizon once enough bytes are found, or no
+    /// events are left.
     fn measure(
         &mut self,
         conn: &Connection,
@@ -224,7 +228,7 @@ impl Retention {
         now: UnixMs,
     ) -> rusqlite::Result<(Outcome, Option<Step>)> {
         let totals = totals(conn, topic)?;
-        // Small enough that no much more goes than has to.
+        // Keep the page small, so that little more is removed than necessary.
         let page = (totals.events / 64).clamp(8, MEASURED_MAX);
         let (found, measured) = measure_page(conn, topic, before, page, horizon_max(now))?;
         let needed = totals.recent_bytes.saturating_sub(kept_bytes(self.ceiling));
@@ -232,7 +236,7 @@ impl Retention {
             return Ok((Outcome::Nothing, Some(Step::Measure(measured))));
         }
         if measured.freed == 0 {
-            // All that counts was written in the last minutes.
+            // Everything that counts towards the quota was written in the last few minutes.
             self.quiet.push((topic, now.0.saturating_add(QUIET_MS)));
             return Ok((Outcome::Nothing, None));
         }
@@ -253,14 +257,14 @@ const TOTALS: &str = "
 #[derive(Default)]
 struct Totals {
     events: u64,
-    /// What counts towards the ceiling.
+    /// The bytes that count towards the quota.
     recent_bytes: u64,
     horizon: UnixMs,
     counted_until: UnixMs,
     swept_until: UnixMs,
 }
 
-/// A number that is never negative.
+/// Reads a column as an unsigned number. A negative value becomes 0.
 fn number(row: &Row<'_>, column: usize) -> rusqlite::Result<u64> {
     let number: i64 = row.get(column)?;
     Ok(u64::try_from(number).unwrap_or(0))
@@ -279,7 +283,8 @@ fn totals(conn: &Connection, topic: TopicId) -> rusqlite::Result<Totals> {
     Ok(sql::first(conn, TOTALS, [topic.0], read)?.unwrap_or_default())
 }
 
-/// The number of the next events, the size of those that stand in no slot, and the time after the last.
+/// Measures the next page of events. It selects their number, the size of those that are in no
+/// slot, and the time just after the last one.
 const MEASURE: &str = concat!(
     "
     SELECT COUNT(*), COALESCE(SUM(size), 0), COALESCE(MAX(at) + 1, ?2) FROM (
@@ -302,8 +307,9 @@ const MEASURE_REPLACED: &str = concat!(
     WHERE t.topic = ?1 AND t.replaced_at >= ?2 AND t.replaced_at < ?3"
 );
 
-/// Adds the next events before `latest`, and what they replaced. Returns how many it found. Of those of
-/// one millisecond that do not fit into a page the rest is not counted, though it goes with them.
+/// Extends `before` by the next page of events before `latest`, and by the events that they
+/// replaced. Returns the number of events found. If a page ends within a millisecond, the remaining
+/// events of that millisecond are not counted, although they will be removed too.
 fn measure_page(
     conn: &Connection,
     topic: TopicId,

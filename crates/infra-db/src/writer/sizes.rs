@@ -1,8 +1,9 @@
-//! The parts of a topic's size that do not count towards its ceiling.
+//! The parts of a topic's size that do not count towards its quota.
 //!
-//! Owns two sums, in the transaction of the events. `current_bytes` has the latest event of each slot:
-//! entries, profiles and statements. `spared_bytes` has the events before `counted_until` that stand in
-//! no slot, and the table `spared` has it for each author. Must never choose what goes.
+//! Owns two sums, in the transaction of the events. `current_bytes` has the latest event of each
+//! slot: entries, profiles and statements. `spared_bytes` has the events before `counted_until`
+//! that stand in no slot, and the table `spared` has it for each author. Must never choose what
+//! goes.
 
 use std::collections::BTreeMap;
 
@@ -45,7 +46,8 @@ const ADD_TO_AUTHOR: &str = "
 
 const FORGET_AUTHOR: &str = "DELETE FROM spared WHERE topic = ?1 AND author = ?2 AND bytes <= 0";
 
-/// Those of a list that are current or spared, with the author of a spared one.
+/// Selects the size of each listed event that is current or spared, with the author of a spared
+/// one.
 const IN_SUMS: &str = concat!(
     "
     SELECT IIF(t.keyed, NULL, e.author), ",
@@ -79,7 +81,7 @@ const SET_COUNTED: &str = "UPDATE topic_totals SET counted_until = ?2 WHERE topi
 #[cfg(test)]
 pub(super) const QUERIES: &[&str] = &[SIZE, FORGET_AUTHOR, IN_SUMS, PAGE_END, BETWEEN];
 
-/// Follows stored events that became the latest in their slot, or no longer are.
+/// Updates `current_bytes` for the events that became the latest in their slot, or no longer are.
 pub(super) fn record_current(conn: &Connection, changes: &[Change]) -> rusqlite::Result<()> {
     let is_current = |member: Member| i64::from(member.standing == Standing::Greatest);
     let mut gains: BTreeMap<TopicId, i64> = BTreeMap::new();

@@ -1,7 +1,8 @@
-//! Removing what lies behind a topic's horizon, and choosing what is spared.
+//! Removes the events behind a topic's horizon, and chooses which are spared.
 //!
-//! Must never remove the latest event of a slot, an own post that nobody was sent yet, a bookmarked
-//! post, a post with a kept file, or a post with a file that the user wrote in a private topic.
+//! Must never remove the latest event of a slot, an own post that has not been sent yet, a
+//! bookmarked post, a post with a kept file, or a post with a file that the user wrote in a private
+//! topic.
 
 use std::collections::BTreeSet;
 
@@ -17,7 +18,7 @@ use crate::{
     sql,
 };
 
-/// Events that are looked at in one transaction. Most of them may be spared.
+/// The most events that one transaction examines. Most of them may be spared.
 const PAGE: u32 = 2_048;
 
 const REPLACED: &str = "
@@ -34,9 +35,9 @@ const AUTHORS: &str = "
     LEFT JOIN first_seen f ON f.topic = s.topic AND f.author = s.author
     WHERE s.topic = ?1 AND s.author NOT IN (SELECT author FROM muted)";
 
-/// Events behind the horizon with their authors, and whether they stay whoever is spared. An edit stays
-/// with its post. `?6` is the user in a private topic, and null in a public one. `?8` is the topic of
-/// its files.
+/// Selects the events behind the horizon, each with its author and with whether it stays even if
+/// its author is not spared. An edit stays with its post. `?6` is the user in a private topic, and
+/// null in a public one. `?8` is the topic under which the files are recorded.
 const BEHIND: &str = concat!(
     "
     SELECT t.created_at, t.ms, t.id, e.author, t.keyed OR o.sent_to IS 0 OR ",
@@ -118,7 +119,8 @@ impl Sweep {
         })
     }
 
-    /// Removes the next events, with all that hangs on them. Returns whether the pass has ended.
+    /// Removes the next events, with all rows that derive from them. Returns whether the pass has
+    /// ended.
     pub(super) fn advance(&mut self, conn: &Connection) -> rusqlite::Result<bool> {
         let (created_at, ms, id) = self.after.clone();
         let horizon = to_column(self.horizon.0);

@@ -22,7 +22,7 @@ const COPY_RECEIPTS: &str = "
     CROSS JOIN receipts r
         ON r.topic = ?1 AND r.created_at = e.created_at AND r.ms = e.ms AND r.event = e.id";
 
-// Every ceiling is higher than this, so the next start resets the horizon.
+// Every quota is greater than 0, so the next start treats it as raised, and resets the horizon.
 const RESET_HORIZON: &str = "UPDATE topic_totals SET horizon_ceiling = 0 WHERE topic = ?1";
 
 /// Ends a transfer whose events are in `to`. Returns how the set of `from` changed.

@@ -1,7 +1,7 @@
-//! Taking out own writes that were made while this machine's clock was ahead.
+//! Withdraws own writes that were made while this machine's clock was ahead.
 //!
-//! Owns that afterwards everything stands as if they had never been written: which write counts,
-//! what belongs to the sync set, the greatest clock. Must never take out what a member holds.
+//! Afterwards, the winner of each key, the sync set and the greatest logical timestamp are as if
+//! those writes had never been made. Must never withdraw a write that a member holds.
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
@@ -22,7 +22,8 @@ use crate::{
     sql,
 };
 
-/// The writes that nobody holds, with their positions in the order of arrival.
+/// Selects the own writes after a time that no peer holds, each with its position in the order of
+/// arrival.
 const WRITTEN_AFTER: &str = concat!(
     "
     SELECT e.*, e.rowid AS place
@@ -50,7 +51,7 @@ const SET_CLOCK: &str = "
 #[cfg(test)]
 pub(super) const QUERIES: &[&str] = &[WRITTEN_AFTER, CAME_AFTER, EVENT];
 
-/// What a withdrawal came to.
+/// The result of a withdrawal.
 #[derive(Default)]
 pub(super) struct Withdrawn {
     pub(super) events: Vec<(SignedEvent, bool)>,
@@ -58,8 +59,9 @@ pub(super) struct Withdrawn {
     pub(super) total: Option<Total>,
 }
 
-/// Takes out the own writes of a topic that were made after `after` by their clocks, and that
-/// nobody holds. Says of each whether it counted, and no other write to its key came since.
+/// Withdraws a topic's own writes that are dated after `after` and that no peer holds. Returns each
+/// with whether it is still wanted: it was the winner, and no other write to its key has arrived
+/// since.
 pub(super) fn withdraw(
     conn: &Connection,
     topic: TopicId,
@@ -76,7 +78,7 @@ pub(super) fn withdraw(
     for (event, position) in &written {
         let Some(entry) = event.entry() else { continue };
         let counted = take_out(conn, topic, event, &mut withdrawn.changes)?;
-        // Of several to one key the first is the greatest.
+        // Of several writes to one key, the greatest comes first.
         let is_wanted = counted && !positions.contains_key(&entry.key);
         positions.entry(entry.key).or_insert(*position);
         withdrawn.events.push((event.clone(), is_wanted));
@@ -107,7 +109,7 @@ pub(super) fn remove(
     let mut changes = Vec::new();
     let mut held = Vec::new();
     for event in events {
-        // The ceiling may have removed it since it was read.
+        // The quota may have removed the event since the caller read it.
         if membership::stored(conn, topic, event.order())?.is_some() {
             take_out(conn, topic, event, &mut changes)?;
             held.push(event.clone());
@@ -117,8 +119,8 @@ pub(super) fn remove(
     Ok(changes)
 }
 
-/// Takes an event out of the sync set and, if it writes to an entry, out of the writes to its key. Its
-/// rows stay. Returns whether it counted.
+/// Takes an event out of the sync set and, if it writes to an entry, out of the writes to its key.
+/// Its rows stay. Returns `false` if it is a write that had already lost.
 pub(super) fn take_out(
     conn: &Connection,
     topic: TopicId,
@@ -144,7 +146,8 @@ pub(super) fn take_out(
         let written = event.as_ref().and_then(|event| event.entry());
         entries::set_greatest(conn, topic, key, written.map(Written::from))?;
     }
-    // The write before it takes its place, or loses to the one after it instead. What it has erased stays after all.
+    // Judge the previous write again: it now wins, or loses to the next one instead. The writes
+    // that the withdrawn one would have erased stay after all.
     let erased = erased_values::list_newly_erased(conn, topic, &entry)?;
     for rank in before.into_iter().chain(erased) {
         let judged = erased_values::judge(conn, topic, key, rank)?;

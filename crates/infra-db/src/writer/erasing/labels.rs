@@ -45,7 +45,8 @@ pub(super) fn list_terms<'a>(events: impl Iterator<Item = &'a SignedEvent>) -> B
         .collect()
 }
 
-/// Replaces the labels that the `erased` terms have left. FTS5 must have written its deletions.
+/// Replaces the labels that still contain the start of an `erased` term. FTS5 must have written its
+/// deletions first.
 pub(super) fn replace_stale(conn: &Connection, erased: &BTreeSet<Vec<u8>>) -> rusqlite::Result<()> {
     replace_stale_among(conn, |label| {
         let next = erased.range::<Vec<u8>, _>(label..).next();

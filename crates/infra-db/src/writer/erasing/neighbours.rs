@@ -9,13 +9,14 @@ use rusqlite::{Connection, params};
 
 use crate::sql;
 
-/// How far from the removed row others may move: its page and two more.
+/// The distance from the removed row within which other rows may move: its page and two more.
 const REACH_BYTES: usize = 3 * 4_096;
 
-/// The id, the author and the signature.
+/// The size of a row's id, author and signature.
 const FIXED_BYTES: usize = 128;
 
-/// The least that a long row has in its page (<https://www.sqlite.org/fileformat2.html#b_tree_pages>).
+/// The smallest part of a long row that is stored in its own page
+/// (<https://www.sqlite.org/fileformat2.html#b_tree_pages>).
 const LOCAL_BYTES_LEAST: usize = 489;
 
 const BEFORE: &str = "
@@ -28,7 +29,8 @@ const AFTER: &str = "
 
 const SET: &str = "UPDATE OR FAIL events SET tags = ?2, content = ?3 WHERE rowid = ?1";
 
-/// Runs `remove`, which must read no text of another event. After an error, the transaction must not be committed.
+/// Runs `remove` while the neighbouring rows are blank, so `remove` must not read the text of any
+/// other event. After an error, the transaction must not be committed.
 pub(super) fn blank_while(
     conn: &Connection,
     removed: EventId,
