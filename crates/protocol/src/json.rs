@@ -14,7 +14,7 @@ pub const fn record_key<T: Serialize + de::DeserializeOwned>(name: &'static str)
     RecordKey::new(Cow::Borrowed(name), encode_record, decode_record)
 }
 
-/// Makes the key of a record that counts by being there, whatever its bytes.
+/// Makes the key of a record whose presence is its only information, whatever its bytes.
 pub const fn flag_key(name: &'static str) -> RecordKey<()> {
     RecordKey::new(Cow::Borrowed(name), |()| b"true".to_vec(), |_| Some(()))
 }
@@ -32,17 +32,17 @@ fn decode_record<T: de::DeserializeOwned>(bytes: &[u8]) -> Option<T> {
         .ok()
 }
 
-/// `None` beyond the calendar, which is written as null.
+/// Formats a time. Returns `None` for one beyond the calendar's range, which is written as null.
 fn text_of(at: UnixMs) -> Option<String> {
-    // Beyond the calendar, too.
+    // A time that does not fit an `i64` is beyond the calendar's range too.
     let at = DateTime::from_timestamp_millis(i64::try_from(at.0).ok()?)?;
     Some(at.to_rfc3339_opts(SecondsFormat::Millis, true))
 }
 
 fn time_of(text: &str) -> Option<UnixMs> {
-    // The caller names the text.
+    // The caller reports the text that does not parse.
     let at = DateTime::parse_from_rfc3339(text).ok()?;
-    // Before 1970: no time of ours.
+    // A time before 1970 cannot be one of ours.
     u64::try_from(at.timestamp_millis()).ok().map(UnixMs)
 }
 
@@ -69,7 +69,7 @@ pub fn known<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
 pub mod time {
     use super::*;
 
-    /// Writes it.
+    /// Serialises the time.
     ///
     /// # Errors
     /// Those of the serializer.
@@ -77,10 +77,10 @@ pub mod time {
         time_option::serialize(&Some(*at), serializer)
     }
 
-    /// Reads it.
+    /// Deserialises a time.
     ///
     /// # Errors
-    /// If the text is no time.
+    /// If the text is not an RFC 3339 time.
     pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<UnixMs, D::Error> {
         let at = time_option::deserialize(deserializer)?;
         // A time beyond the calendar was written as null.
@@ -92,7 +92,7 @@ pub mod time {
 pub mod time_option {
     use super::*;
 
-    /// Writes it.
+    /// Serialises the time.
     ///
     /// # Errors
     /// Those of the serializer.
@@ -103,10 +103,10 @@ pub mod time_option {
         }
     }
 
-    /// Reads it.
+    /// Deserialises a time, or null.
     ///
     /// # Errors
-    /// If the text is no time.
+    /// If the text is not an RFC 3339 time.
     pub fn deserialize<'de, D: Deserializer<'de>>(
         deserializer: D,
     ) -> Result<Option<UnixMs>, D::Error> {

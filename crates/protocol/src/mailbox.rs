@@ -3,9 +3,9 @@
 //! Each device keeps its own recent events at a few Nostr relays, in 16 parcels that it overwrites. It stores
 //! nothing about a relay: on each connection it reads what is there, and mends that.
 //!
-//! 1. It reads the parcels of every address that has a place (`replica`).
+//! 1. It reads the parcels of every address that has access (`replica`).
 //! 2. It gives their statements to the membership, and only then takes their events (`topic`).
-//! 3. It writes only after reading, and seals for the devices that have a place now (this file).
+//! 3. It writes only after reading, and seals for the devices that have access now (this file).
 //! 4. It wants its statements, its recent events and the epoch's secret there (`wanted`).
 //! 5. It overwrites the parcels that differ from that (`packing`), as fast as the `budget` allows.
 //! 6. It counts a parcel only when the relay has given it back (`connection`), and tells the user no more (`status`).
@@ -65,7 +65,7 @@ pub struct Mailboxes {
 }
 
 impl Mailboxes {
-    /// No topic has a mailbox yet.
+    /// Creates the state machine, with no mailboxes.
     pub fn new(device: DeviceId) -> Self {
         Self {
             device,
@@ -97,14 +97,15 @@ impl Mailboxes {
                     self.disconnect(&url, now);
                 }
                 self.links.values_mut().for_each(Link::end_pause);
-                // A sleep may have lasted for weeks, in which events and parcels have aged.
+                // The machine may have slept for weeks, in which events and parcels have aged.
                 for topic in self.topics.values_mut() {
                     topic.handle(TopicInput::MembersChanged, now);
                 }
             }
             Input::TryAgain => self.links.values_mut().for_each(Link::end_pause),
             Input::Hurry => {
-                // Receipts and comparisons come without a notice, and the user is about to be told what is open.
+                // Reload from the store: receipts and comparisons arrive without notice, and the
+                // user is about to be told what is still undelivered.
                 for topic in self.topics.values_mut() {
                     topic.handle(TopicInput::Committed, now);
                 }
@@ -153,7 +154,7 @@ impl Mailboxes {
             let topic = self.topics.entry(id);
             let topic = topic.or_insert_with(|| Topic::new(group, own, now));
             for url in topic.set_relays(relays, now) {
-                // The user has just asked for this relay, or for its clearing.
+                // The user has just added or removed this relay, so try it without a pause.
                 self.links.entry(url).or_default().end_pause();
             }
         }
@@ -170,7 +171,7 @@ impl Mailboxes {
         Some((url.clone(), link))
     }
 
-    /// Passes on what has come of a relay's requests.
+    /// Passes the results of a relay's requests on to the topics.
     fn follow(&mut self, url: &RelayUrl, now: Now) {
         let Some((connection, link)) = self
             .links
@@ -180,7 +181,8 @@ impl Mailboxes {
             return;
         };
         if link.was_clock_set(now) {
-            // The next read also brings the events that a wrong clock has refused.
+            // Reconnect, so that the next read fetches the events that were refused under the wrong
+            // clock.
             return self.disconnect(url, now);
         }
         let reports = match link.advance(now) {
@@ -227,7 +229,7 @@ impl Mailboxes {
         self.give_up_clearing(url);
     }
 
-    /// A relay that is being cleared gets one try.
+    /// Gives up clearing or leaving a relay, which gets only one try.
     fn give_up_clearing(&mut self, url: &RelayUrl) {
         for (id, topic) in &mut self.topics {
             if topic.remove_replica_if(url, |replica| replica.role != Role::Use) {
@@ -278,7 +280,8 @@ impl Mailboxes {
             self.keep_connected(url, now);
             self.read(url, now);
         }
-        // Any relay may have a removal, and any topic may tell of a lost device that has a place in another.
+        // Write nothing while any read is awaited. Any relay may hold a removal, and any topic may
+        // report a lost device that has access to another topic.
         let is_reading = self
             .topics
             .values()
@@ -332,7 +335,7 @@ impl Mailboxes {
         }
     }
 
-    /// Subscribes, and then fetches: a parcel that is written meanwhile comes one way or the other.
+    /// Subscribes first and fetches afterwards, so that a parcel written in between is not missed.
     fn read(&mut self, url: &RelayUrl, now: Now) {
         let Some(link) = self.links.get_mut(url) else {
             return;
@@ -366,7 +369,8 @@ impl Mailboxes {
         }
     }
 
-    /// Has the most urgent parcel for a relay sealed. Returns when the budget allows that, if it does not now.
+    /// Asks the driver to seal the most urgent parcel for a relay. If the budget does not allow
+    /// that yet, returns the time at which it will.
     fn write(&mut self, url: &RelayUrl, now: Now) -> Option<u64> {
         let link = self.links.get(url).filter(|link| link.may_seal())?;
         let idle = self.topics.iter().filter(|(id, _)| !link.is_writing(**id));

@@ -1,19 +1,20 @@
-//! One private topic as its member acts in it: a pure, synchronous state machine.
+//! The membership of one private topic, as a pure, synchronous state machine.
 //!
-//! Owns: who is let in, what the user's commands write, which epochs this device uses, to whom it
-//! tells a secret, and how it finds the others again. `domain::roster` says what statements mean. Must
-//! never do I/O, read a clock or make randomness: `handle(input, now)` returns effects, which the
-//! engine (or a simulator) carries out and answers with further inputs. Nothing is told before it is
-//! stored, and a secret is told to nobody but an endpoint that has a place.
+//! It decides who is admitted, what the user's commands write, which epochs this device uses, who
+//! gets a secret, and how the device finds the others again. `domain::roster` defines what
+//! statements mean. It must never do I/O, read a clock or generate randomness: `handle(input, now)`
+//! returns effects, which the engine or a simulator carries out and answers with further inputs. It
+//! reveals no change before that is stored, and gives a secret only to an endpoint that has access.
 //!
-//! Each input may change what is due. So every input is followed by the same look at everything that
-//! time and the state ask for: `entering` (a newcomer asks to be admitted), `seeking` (secrets),
-//! `following` (epochs in use), `lots` (new epochs), `returning` (members whom gossip does not reach),
-//! `calling` and `callers` (members who lost each other), `outbox` (changes that no member has heard),
-//! `unmet` (members who do not know this device), `comeback` (an owner's return), `closing` (used invites)
-//! and `refresh` (commands that wait for other members' logs). `admission` and `dismissal` answer peers,
-//! `commands`, `leaving` and `new_key` the user. `witnesses` finds out who has heard of a lost device, and
-//! `mailbox` takes what parcels bring.
+//! Any input may change what is due, so after each one the machine polls the same modules:
+//! `entering` (a newcomer asks to be admitted), `seeking` (missing secrets), `following` (the
+//! epochs in use), `lots` (new epochs), `returning` (members whom gossip does not reach), `calling`
+//! and `callers` (members who have lost each other), `outbox` (changes that no member has
+//! confirmed), `unmet` (members who do not know this device), `comeback` (an owner's return),
+//! `closing` (used invites) and `refresh` (commands that wait for other members' logs).
+//!
+//! `admission` and `dismissal` answer peers. `commands`, `leaving` and `new_key` answer the user.
+//! `witnesses` finds out who has heard of a lost device, and `mailbox` merges what parcels bring.
 
 mod admission;
 mod asking;
@@ -113,26 +114,26 @@ pub use standing::Standing;
 pub struct Membership {
     me: Me,
     group: GroupId,
-    /// `None` while a newcomer has not been given it.
+    /// The membership log. `None` until a newcomer has received it.
     log: Option<Log>,
-    /// What the log says. Says that nobody is in while there is no log.
+    /// The state that follows from the log. Without a log it has no members.
     state: State,
     /// The member keys that have left.
     departed: BTreeSet<MemberKey>,
-    /// The events of all statements that entered.
+    /// The events of all statements in the log.
     events: HashMap<EventId, VerifiedEvent>,
-    /// Those of statements that wait for others.
+    /// The events of the statements that wait for their parents.
     early: HashMap<EventId, VerifiedEvent>,
-    /// Own statements, and such as came over a stream, of which gossip has to tell the others.
+    /// The statements that are still to be broadcast: own ones, and those that came over a stream.
     fresh: Vec<VerifiedEvent>,
 
     owner: Option<OwnerSecret>,
-    /// One for each time that this profile joined, and those that paired devices gave it.
+    /// The member keys: one for each time that this profile joined, and those from paired devices.
     members: Vec<MemberSecret>,
     secrets: BTreeMap<EventId, EpochSecret>,
-    /// For secrets.
+    /// The randomness for secrets.
     entropy: Entropy,
-    /// For choices that need not be secret.
+    /// The randomness for choices that need not be secret.
     rng: StdRng,
 
     ledger: Ledger,
@@ -159,18 +160,18 @@ pub struct Membership {
     dismissed: Dismissed,
     closing: Closing,
     refreshes: Vec<Refresh>,
-    /// Who is known to write more than one key may.
+    /// The keys that are known to have exceeded their quota of statements.
     exceeding: BTreeSet<SignerKey>,
     /// The user left on this device. What remains is to tell the others.
     has_left: bool,
-    /// Whether this device was in when the state was computed last.
+    /// Whether this device was a member when the state was last computed.
     was_in: bool,
     wakes_at_ms: Option<u64>,
 }
 
 impl Membership {
-    /// A topic of which this profile has nothing yet but a ticket, which comes as
-    /// [`Command::Accept`]. `random` is from the operating system.
+    /// Creates a topic for which this profile has nothing yet but an invite, which arrives as
+    /// [`Command::Accept`]. `random` comes from the operating system.
     pub fn new(me: Me, group: GroupId, random: &SecretBytes) -> Self {
         let mut entropy = Entropy::new(random);
         let rng = StdRng::from_seed(entropy.draw());
@@ -217,8 +218,8 @@ impl Membership {
         }
     }
 
-    /// The topic as the profile has it; `None` if what is stored does not fit together. The statements
-    /// must be verified: who stored them did that.
+    /// Loads a topic from its stored state. Returns `None` if that state is inconsistent. The
+    /// statements must have been verified before they were stored.
     pub fn stored(me: Me, stored: StoredGroup, random: &SecretBytes) -> Option<Self> {
         let mut this = Self::new(me, stored.group, random);
         this.has_left = is_left(&stored);
@@ -304,12 +305,12 @@ impl Membership {
         self.ledger.take()
     }
 
-    /// What the log says.
+    /// Returns the state that follows from the log.
     pub fn state(&self) -> &State {
         &self.state
     }
 
-    /// Where this device stands, as its user is told.
+    /// Returns this device's standing, as the user sees it.
     pub fn standing(&self) -> Standing {
         match self.entering.refusal() {
             _ if self.is_entering() => Standing::Waiting,
@@ -320,13 +321,14 @@ impl Membership {
         }
     }
 
-    /// Whether this device takes part: it has a place by a key that has not left, and its user has not
-    /// left here.
+    /// Returns whether this device takes part: it has access through a key that has not left, and
+    /// the user has not left the topic on this device.
     pub fn is_in(&self) -> bool {
         !self.has_left && self.own_places().next().is_some()
     }
 
-    /// Whether this device is out while its person is still in with another one.
+    /// Returns whether this device has been removed, while its person is still a member on another
+    /// device.
     pub fn is_device_removed(&self) -> bool {
         self.standing() == Standing::Out && self.state.places_of(self.me.person).next().is_some()
     }
@@ -349,7 +351,8 @@ impl Membership {
         self.start_claiming();
     }
 
-    /// Does what is due. Each part says when it wants to be asked again.
+    /// Does what is due in every module, and schedules the earliest wake-up that one of them asks
+    /// for.
     fn look_at_everything(&mut self, now: Now) {
         self.finish_comeback(now);
         self.keep_calling(now);
@@ -372,7 +375,7 @@ impl Membership {
         if !fresh.is_empty() {
             self.ledger.push(Effect::Broadcast(fresh));
         }
-        // What one command writes is stored together, so a signature is waited for.
+        // A command's statements are stored together, so do not store while a signature is pending.
         let may_store = self.claiming.is_none() && self.beginning.is_none();
         if may_store {
             self.ledger.flush(&self.state.authors, now.mono_ms);
@@ -391,7 +394,7 @@ impl Membership {
         }
     }
 
-    /// The places of this device, without those by keys that have left.
+    /// Returns this device's grants of access, except those from keys that have left.
     fn own_places(&self) -> impl Iterator<Item = &MemberDevice> {
         self.state.places.iter().filter(|place| {
             (place.device, place.endpoint) == (self.me.device, self.me.endpoint)
@@ -399,7 +402,7 @@ impl Membership {
         })
     }
 
-    /// Whose devices are at this endpoint.
+    /// Returns the people whose devices are at this endpoint.
     fn persons_at(&self, peer: PeerId) -> impl Iterator<Item = AuthorId> {
         let places = self.state.places.iter();
         let places = places.filter(move |place| place.endpoint == peer);
@@ -407,13 +410,13 @@ impl Membership {
         members.flat_map(|member| member.people.iter().copied())
     }
 
-    /// Whether a member key that is in belongs to this person.
+    /// Returns whether a current member key belongs to this person.
     fn is_own(&self, member: MemberKey) -> bool {
         let member = self.state.members.get(&member);
         member.is_some_and(|member| member.people.contains(&self.me.person))
     }
 
-    /// The places of other persons' devices.
+    /// Returns the grants of access of other people's devices.
     fn others_places(&self) -> impl Iterator<Item = &MemberDevice> {
         let places = self.state.places.iter();
         places.filter(|place| !self.is_own(place.member))

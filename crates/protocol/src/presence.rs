@@ -27,7 +27,8 @@ const TYPING_EVERY_MS: u64 = 2_000;
 /// Least time between two frames while the user is active.
 const ACTIVE_EVERY_MS: u64 = 30_000;
 
-/// When a device that has come online is told what it missed. Gossip may lose the first frame.
+/// The delays after which a device that has come online is sent what it missed. There are two,
+/// because gossip may lose the first frame.
 const CATCH_UP_AFTER_MS: [u64; 2] = [500, 5_000];
 
 /// How long gossip may hold a frame back. After that a lower sequence number counts too, because the sender
@@ -47,7 +48,7 @@ pub struct Presence {
     people: BTreeSet<(PeerId, AuthorId)>,
     /// The devices that were online at the last poll.
     online: BTreeSet<PeerId>,
-    /// When which device is told what it missed.
+    /// The pending catch-ups, each with its time and the device that it is for.
     catch_ups: BTreeSet<(u64, PeerId)>,
 }
 
@@ -90,7 +91,7 @@ impl Presence {
         self.links.set_peers(members, neighbours, now.mono_ms);
     }
 
-    /// Sets whose the member devices are. Read marks count only between these people.
+    /// Sets the person of each member device. Read marks count only between these people.
     pub fn set_people(&mut self, people: BTreeSet<(PeerId, AuthorId)>) {
         self.people = people;
     }
@@ -189,7 +190,7 @@ impl Presence {
 
     fn merge_marks(&mut self, marks: Vec<ReadMark>, sends: bool, now: Now) {
         let members = BTreeSet::from_iter(self.people.iter().map(|(_, person)| *person));
-        // No post is later, and such a mark would cover posts that are not written yet.
+        // Ignore a mark that is later than any post can be, because it would cover future posts.
         let latest = now.unix.0.saturating_add(EVENT_FUTURE_MS_MAX);
         for mark in marks {
             let are_members = members.contains(&mark.reader) && members.contains(&mark.author);
@@ -199,10 +200,12 @@ impl Presence {
         }
     }
 
-    /// Queues the read marks for devices that have come online. Returns whether one's turn has come.
+    /// Queues the read marks for devices that have come online. Returns whether any catch-up was
+    /// due.
     ///
-    /// Each reader repeats their mark for the newcomer. A neighbour adds those of absent readers, and all of
-    /// its own user, which the newcomer then keeps for absent authors.
+    /// Each reader repeats their mark for the newcomer's posts. A neighbour also sends the marks of
+    /// absent readers, and all marks of its own user, which the newcomer then keeps for absent
+    /// authors.
     fn catch_up(&mut self, now_ms: u64) -> bool {
         let before = std::mem::replace(&mut self.online, self.links.online());
         if self.activity.is_own_running(now_ms) || self.reading.marks().next().is_some() {

@@ -5,7 +5,7 @@
 
 macro_rules! safeguards {
     ($($(#[$doc:meta])+ $name:ident,)+) => {
-        /// A rule that the simulation can do without.
+        /// A rule that the simulation can switch off.
         #[derive(Debug, Clone, Copy, PartialEq, Eq)]
         pub enum Safeguard {
             $($(#[$doc])+ $name,)+
@@ -25,7 +25,7 @@ safeguards! {
     KeepKeysOnLeave,
     /// A member key that has left brings no device back.
     RefuseLeftKeys,
-    /// No node withdraws an invite because it has ended.
+    /// No node revokes an invite because it has ended.
     KeepEndedInvites,
     /// A device calls after a loss.
     Call,
@@ -35,7 +35,8 @@ safeguards! {
     KeepCalling,
     /// The owner key signs a call, or else the member key from before the loss.
     SignCallWithOldKey,
-    /// A caller without a place is dialled only if it was never put out, and a good key signed its call.
+    /// A caller without access is dialled only if it was never removed, and a good key signed its
+    /// call.
     CheckCalls,
     /// A caller seeks every device that it learns of.
     KeepUnmet,
@@ -43,7 +44,8 @@ safeguards! {
     SeekAsNewcomer,
     /// A caller admits people who joined by an invite that has ended since.
     OverlookEndedInvites,
-    /// It does so only for a shown invite from before its calls that was open at its last comparison.
+    /// A caller accepts an expired invite only if the peer shows it, it predates the calls, and it
+    /// was open at the caller's last comparison.
     BoundOverlookedInvites,
     /// A device that a caller keeps refusing warns its user.
     WarnWhenRefused,
@@ -67,7 +69,7 @@ safeguards! {
     CheckShownJoins,
     /// A `Join` enters the own log only after a member has taken it.
     HoldBackJoins,
-    /// A member tells a device that it is out.
+    /// A member tells a device that it has been removed.
     TellWhoIsOut,
     /// A device that left tells the others until one has heard.
     KeepTelling,
@@ -77,9 +79,9 @@ safeguards! {
     SaveEpochs,
     /// The safety words select the request for a new key that an admin confirms. Without it the newest wins.
     ConfirmByWords,
-    /// The confirmation of a new key withdraws all invites.
+    /// The confirmation of a new key revokes all invites.
     WithdrawOnConfirm,
-    /// Only a device with a place in a private topic is given its files, or asked for them.
+    /// Only a device with access in a private topic is given its files, or asked for them.
     GiveFilesToMembersOnly,
     /// A line of the checklist is ticked only when another person has compared logs after the removal.
     TickOnEvidence,
@@ -95,11 +97,11 @@ safeguards! {
     SignOutAfterTheft,
     /// A failed pairing does not remove a guest that already had the account.
     KeepReturningGuests,
-    /// A device that knows of a theft which was reported elsewhere shows no tick.
+    /// A device shows no tick for a theft that was reported on another device.
     TickOnlyWhereReported,
     /// A topic that was left shortly before the report of a theft keeps a line.
     KeepLinesOfLeftTopics,
-    /// A device takes no move from another device.
+    /// A device never follows another device's move to a recreated topic. The user moves on each.
     MoveOnEachDevice,
     /// A person's deletions erase nothing while their request for a new key is open.
     SpareDuringKeyRequest,
@@ -115,7 +117,7 @@ safeguards! {
     CopyOnlyWhatWasHere,
     /// A device shows the open lines of its paired devices.
     ShareOpenLines,
-    /// A member warns of a device that was removed in one topic and has a place in another.
+    /// A member warns of a device that was removed in one topic and has access in another.
     WarnInOtherTopics,
     /// A request that ends without a receipt is sent again.
     ResendRequests,
@@ -145,17 +147,17 @@ safeguards! {
     AgeAgreements,
     /// Accepting a proposal only adds relays to a mailbox.
     AcceptOnlyAdds,
-    /// An address that gains a place during a read belongs to that read.
+    /// An address that gains access during a read belongs to that read.
     ReadNewAddresses,
     /// The statements of all fetched parcels are in force before their events are taken.
     StatementsFirst,
-    /// The events of a parcel wait for the takings that its writer knew.
+    /// The events of a parcel wait for the removals that its writer knew.
     WaitForTakings,
     /// A device reads a mailbox before it writes into it.
     ReadBeforeWriting,
     /// A restored device compares logs before it writes into a mailbox.
     CompareBeforeWriting,
-    /// A parcel is sealed only for the devices that have a place now.
+    /// A parcel is sealed only for the devices that have access now.
     SealForPlaces,
     /// A device keeps the statements of others in its parcels too.
     DepositOthersStatements,
@@ -175,13 +177,13 @@ safeguards! {
     ReadParcelsBack,
     /// A post is "in the mailbox" only beside another person's head that opens here.
     RequireAnotherHead,
-    /// Whoever has not read a mailbox for three weeks is told that messages may be missing.
+    /// A user who has not read a mailbox for three weeks is told that messages may be missing.
     TellOfGaps,
     /// While a topic warns of a lost device, only statements and warnings go into its mailbox.
     HoldAfterLoss,
     /// A node erases what was deleted or has expired.
     EraseEnded,
-    /// It erases what has expired only when a second clock agrees.
+    /// A node erases expired events only when a second clock agrees.
     RequireSecondClock,
 }
 

@@ -1,46 +1,47 @@
-//! When each topic of a node has its turn on the DHT.
+//! Schedules the turns of a node's topics on the DHT.
 //!
-//! Owns the turns of all topics: how close looks and announcements may follow each other, so that
-//! a node in a thousand topics asks the DHT hardly more than one in ten. How often a topic wants a
-//! turn is discovery's to decide. Must never let a topic that somebody joins or opens wait for
-//! hundreds of others, unless they were joined in the same moment.
+//! It sets the least time between lookups and between announcements across all topics, so that a
+//! node in a thousand topics asks the DHT hardly more often than a node in ten. Discovery decides
+//! how often a topic wants a turn. A topic that the user joins or opens must never wait for
+//! hundreds of others, unless they were joined at the same moment.
 
 use std::collections::{BTreeMap, HashMap};
 
 use kukuri_domain::TopicId;
 
-/// Least time between two looks in topics that somebody looks at: 40 of them look every 8 s.
+/// The least time between two lookups for topics that the user is viewing. With 40 such topics,
+/// each is looked up every 8 s.
 const OFTEN_MS: u64 = 200;
 
-/// Least time between two looks in the others: 40 of them look every other minute, 200 every ten
-/// minutes.
+/// The least time between two lookups for the other topics. With 40 of them, each is looked up
+/// every other minute, and with 200 every ten minutes.
 const SELDOM_MS: u64 = 3_000;
 
 /// Least time between two announcements: 150 topics publish every other minute, a thousand every 13
 /// minutes. The members' directory lists a member for half an hour.
 const ANNOUNCE_MS: u64 = 800;
 
-/// Least time between two topics that begin while others wait to begin: a thousand have published
-/// after 100 s.
+/// The least time between the first turns of two topics while others are waiting to start. A
+/// thousand topics have all published after 100 s.
 const FIRST_MS: u64 = 100;
 
 /// Least time between two regular readings of calls: ten topics read every 20 minutes.
 const CALLS_MS: u64 = 2 * 60_000;
 
-/// So many topics begin at once, without a turn.
+/// The most topics that may start at once, without waiting for a turn.
 const AT_ONCE_MAX: u64 = 16;
 
-/// After this time one more may.
+/// The time after which one more topic may start without a turn.
 const ONE_MORE_MS: u64 = 200;
 
-/// What a topic waits for.
+/// The kind of work for which a topic waits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Turn {
-    /// The first look and the first record.
+    /// The first lookup and the first announcement.
     First,
-    /// Another look, while somebody looks at the topic.
+    /// A further lookup, while the user is viewing the topic.
     Often,
-    /// A look, while nobody does.
+    /// A further lookup, while the user is not viewing the topic.
     Seldom,
     /// Publishing its record.
     Announce,
@@ -64,7 +65,7 @@ impl Turn {
 #[derive(Debug, Default)]
 pub struct Schedule {
     queues: HashMap<Turn, Queue>,
-    /// When as many topics may begin at once as ever.
+    /// The time at which the allowance for starting without a turn is full again.
     rested_at_ms: u64,
 }
 
@@ -100,7 +101,7 @@ impl Schedule {
         at_ms - now_ms
     }
 
-    /// Takes one of the places for topics that begin without a turn, if there is one.
+    /// Uses up one start without a turn, if the allowance has one left. Returns whether it had.
     fn may_begin_at_once(&mut self, now_ms: u64) -> bool {
         let rested_at_ms = self.rested_at_ms.max(now_ms) + ONE_MORE_MS;
         let may = rested_at_ms <= now_ms + AT_ONCE_MAX * ONE_MORE_MS;

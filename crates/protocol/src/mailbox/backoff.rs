@@ -6,7 +6,8 @@ use std::collections::VecDeque;
 const PAUSE_MS: u64 = 15_000;
 const PAUSE_MS_MAX: u64 = 60 * 60_000;
 
-/// Dials in an hour that come before their time. Each connection reads everything again.
+/// The most early dials in an hour. They are limited because each connection reads everything
+/// again.
 const EARLY_PER_HOUR_MAX: usize = 6;
 const HOUR_MS: u64 = 60 * 60_000;
 
@@ -43,7 +44,7 @@ impl Backoff {
 pub(super) struct EarlyDials(VecDeque<u64>);
 
 impl EarlyDials {
-    /// Counts one more, unless that would be too many.
+    /// Records an early dial and returns `true`, unless the hour's limit is reached.
     pub(super) fn take(&mut self, now_ms: u64) -> bool {
         self.0.retain(|at_ms| now_ms < at_ms + HOUR_MS);
         let is_free = self.0.len() < EARLY_PER_HOUR_MAX;

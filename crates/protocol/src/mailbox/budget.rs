@@ -1,6 +1,6 @@
 //! How fast a node sends parcels to one relay. Public relays allow a few events in a minute.
 
-/// Parcels that go at once.
+/// The number of parcels that may be sent at once.
 const BURST: u64 = 5;
 
 /// The part of the burst that only removals and posts may use.
@@ -12,10 +12,10 @@ const REFILL_MS: u64 = 12_000;
 /// The pause after a relay has said `rate-limited`, in milliseconds.
 pub(super) const RATE_LIMITED_MS: u64 = 60_000;
 
-/// How often `rate-limited` halves the pace. Eight devices may share an IP address.
+/// The most times that `rate-limited` halves the rate. Eight devices may share an IP address.
 const HALVINGS_MAX: u32 = 3;
 
-/// The time without `rate-limited` after which the pace is the usual one, in milliseconds.
+/// The time without `rate-limited` after which the rate returns to normal, in milliseconds.
 const SLOWED_MS: u64 = 60 * 60_000;
 
 /// Why a parcel is written, the least urgent reason first.
@@ -27,11 +27,11 @@ pub(super) enum Urgency {
     Upkeep,
     /// A small copy is missing.
     Picture,
-    /// It holds something that was deleted, or is sealed for other devices.
+    /// The parcel holds a deleted event, or is sealed for an outdated set of devices.
     Erase,
     /// An own event is missing.
     Post,
-    /// A statement that took somebody out is missing.
+    /// A statement that removed somebody is missing.
     Removal,
 }
 
@@ -45,7 +45,7 @@ pub(super) struct Budget {
 }
 
 impl Budget {
-    /// From when on a parcel may be sent.
+    /// Returns the earliest time at which a parcel of this urgency may be sent.
     pub(super) fn allows_at_ms(&self, urgency: Urgency) -> u64 {
         let spared = match urgency {
             Urgency::Post | Urgency::Removal => 0,
@@ -71,7 +71,8 @@ impl Budget {
         self.full_at_ms = self.full_at_ms.max(now_ms) + self.refill_ms();
     }
 
-    /// The relay has said `rate-limited`. The refusals of one burst count once.
+    /// Slows down after the relay has answered `rate-limited`. The refusals of one burst count
+    /// once.
     pub(super) fn slow_down(&mut self, now_ms: u64) {
         if self
             .limited_at_ms
@@ -80,7 +81,7 @@ impl Budget {
             self.halvings = HALVINGS_MAX.min(self.halvings + 1);
         }
         self.limited_at_ms = Some(now_ms);
-        // One parcel goes when the pause ends.
+        // Allow one parcel when the pause ends.
         self.full_at_ms = now_ms + RATE_LIMITED_MS + (BURST - 1) * self.refill_ms();
     }
 

@@ -1,6 +1,7 @@
-//! One connection to a relay: the requests and parcels that are under way, each with its deadline.
+//! One connection to a relay, with the requests and parcels that are in flight and their deadlines.
 //!
-//! Must never believe an `OK`, nor keep more of what a relay sends than was asked for.
+//! Must never take an `OK` as proof that a parcel is stored, nor keep more of what a relay sends
+//! than was requested.
 
 use std::{collections::BTreeMap, mem};
 
@@ -13,36 +14,40 @@ use crate::safeguard::Safeguard;
 /// How long a relay may take for the handshake, for a pong, and for the next part of a fetch, in milliseconds.
 pub const ANSWER_MS: u64 = 15_000;
 
-/// How long it may take to store a parcel while it answers pings, in milliseconds.
+/// The time that a relay may take to store a parcel while it answers pings, in milliseconds.
 const STORE_MS: u64 = 90_000;
 
-/// How long it may still take after a `NOTICE`, which may have been its refusal, in milliseconds.
+/// The time that a relay has left after a `NOTICE`, which may have been its refusal, in
+/// milliseconds.
 const AFTER_NOTICE_MS: u64 = 5_000;
 
 /// The silence after which a ping is sent, in milliseconds. Proxies cut a connection after 30 or 60 s.
 const PING_MS: u64 = 25_000;
 
-/// The same while a parcel is on its way.
+/// The silence after which a ping is sent while a parcel is in flight, in milliseconds.
 const PING_WHILE_STORING_MS: u64 = 5_000;
 
-/// The pauses before a parcel that the relay has accepted and does not show is asked for again, in milliseconds.
+/// The pauses between requests for a parcel that the relay has accepted but not yet returned, in
+/// milliseconds.
 const ASK_AGAIN_MS: [u64; 4] = [500, 1_000, 2_000, 4_000];
 
 /// The silence after which the first requests are sent once more, in milliseconds.
 const REPEAT_MS: u64 = 3_000;
 
-/// Fetches that one connection has at once.
+/// The most concurrent fetches on one connection.
 const FETCHES_MAX: usize = 8;
 
-/// Parcels that an address may send in a minute. Beyond that it is left out until its topic's next read.
+/// The most live parcels from one address in a minute. Beyond that, the address is unsubscribed
+/// until its topic's next read.
 const LIVE_PER_MINUTE_MAX: usize = 60;
 const MINUTE_MS: u64 = 60_000;
 
-/// Bytes that may fit no request within so many milliseconds before the connection fails.
+/// The most unrequested bytes that a relay may send within `STRAY_WITHIN_MS` before the connection
+/// fails.
 const STRAY_BYTES_MAX: usize = 1 << 20;
 const STRAY_WITHIN_MS: u64 = 10 * MINUTE_MS;
 
-/// What a short message that fits no request counts, in bytes.
+/// The least that an unrequested message counts towards that limit, in bytes.
 const STRAY_BYTES_LEAST: usize = 100;
 
 /// What a relay's message or its silence means for one topic.
@@ -50,13 +55,13 @@ const STRAY_BYTES_LEAST: usize = 100;
 pub(super) enum Report {
     /// All parcels of an address.
     Fetched(Address, Vec<SignedEvent>),
-    /// The relay has put off the fetch of an address.
+    /// The relay has refused the fetch of an address as rate-limited.
     NotFetched(Address),
     /// A parcel that was written just now.
     Live(SignedEvent),
-    /// The relay has given back an own parcel.
+    /// The relay has returned an own parcel, which proves that it is stored.
     Stored(OwnParcel),
-    /// It has not. Reading goes on.
+    /// The relay did not store an own parcel. Reading continues.
     NotStored(RelayError),
 }
 
@@ -64,7 +69,7 @@ pub(super) enum Report {
 pub(super) struct Connection {
     /// When the relay last sent something that was asked for.
     heard_ms: u64,
-    /// When the ping went that has no answer yet.
+    /// When the unanswered ping was sent.
     pinged_ms: Option<u64>,
     last_request: RequestId,
     /// Some relays lose what they get right after the handshake. These are the requests before the first answer, with
@@ -75,18 +80,19 @@ pub(super) struct Connection {
     live: BTreeMap<Address, Count>,
     muted: BTreeMap<Address, TopicId>,
     fetches: BTreeMap<RequestId, Fetch>,
-    /// When the fetches fail unless one of them makes progress. On a slow line they wait for each other.
+    /// The deadline of all fetches, which any progress extends. They share it because on a slow
+    /// line they wait for each other.
     fetches_fail_ms: u64,
     /// The last `NOTICE` since that progress.
     notice: Option<RelayError>,
-    /// In the order of sending.
+    /// The parcels in flight, in the order of sending.
     deposits: Vec<Deposit>,
     stray: Count,
     outbox: Vec<ToRelay>,
     reports: Vec<(TopicId, Report)>,
 }
 
-/// A sum that begins anew after a time.
+/// A counter that resets after a period.
 #[derive(Debug, Default)]
 struct Count {
     ends_ms: u64,
@@ -106,7 +112,7 @@ struct Deposit {
     parcel: OwnParcel,
     event: SignedEvent,
     stage: Stage,
-    /// How often it was asked for in vain.
+    /// The number of requests for it that returned nothing.
     misses: usize,
     fails_ms: u64,
     /// The `NOTICE` that came in place of its `OK`.
@@ -116,9 +122,9 @@ struct Deposit {
 /// What a deposit waits for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Stage {
-    /// The `OK`.
+    /// The relay's `OK`.
     Sent,
-    /// The parcel, by this request.
+    /// The parcel itself, in answer to this request.
     Asked(RequestId),
     /// The end of that request.
     Back(RequestId),
@@ -145,7 +151,7 @@ impl Deposit {
 }
 
 impl Connection {
-    /// The handshake is done.
+    /// Creates the state of a connection whose handshake is done.
     pub(super) fn new(now_ms: u64) -> Self {
         Self {
             heard_ms: now_ms,
@@ -154,7 +160,7 @@ impl Connection {
         }
     }
 
-    /// Replaces the subscription if its addresses are others.
+    /// Replaces the subscription if its addresses have changed.
     pub(super) fn subscribe(&mut self, mut addresses: BTreeMap<Address, TopicId>) {
         addresses.retain(|address, _| !self.muted.contains_key(address));
         if addresses == self.subscribed {
@@ -167,7 +173,8 @@ impl Connection {
         }
         self.outbox.extend(old.map(ToRelay::Close));
         self.subscribed = addresses;
-        // Some relays answer with all that they have stored.
+        // Reset the counters, because some relays answer a subscription with all their stored
+        // parcels.
         self.live.clear();
     }
 
@@ -226,7 +233,7 @@ impl Connection {
         self.deposits.iter().any(|deposit| deposit.topic == topic)
     }
 
-    /// Whether the relay owes nothing.
+    /// Returns whether no ping, fetch or deposit is waiting for an answer.
     pub(super) fn is_idle(&self) -> bool {
         self.pinged_ms.is_none() && self.fetches.is_empty() && self.deposits.is_empty()
     }
@@ -301,7 +308,7 @@ impl Connection {
         Ok(())
     }
 
-    /// When [`advance`](Self::advance) has something to do.
+    /// Returns when [`advance`](Self::advance) must be called next.
     pub(super) fn wakes_at_ms(&self) -> u64 {
         let of_deposits = self.deposits.iter().map(|deposit| match deposit.stage {
             Stage::Missed { until_ms } => until_ms.min(deposit.fails_ms),
@@ -321,7 +328,8 @@ impl Connection {
         mem::take(&mut self.reports)
     }
 
-    /// On a slow line a pong waits behind parcels.
+    /// Returns when to send a ping, or when an unanswered one fails. Any answer extends that
+    /// deadline, because on a slow line a pong waits behind parcels.
     fn pings_or_fails_ms(&self) -> u64 {
         match self.pinged_ms {
             Some(at_ms) => at_ms.max(self.heard_ms) + ANSWER_MS,
@@ -340,7 +348,8 @@ impl Connection {
         self.last_request
     }
 
-    /// Ends the opening. Relays answer in order, so the open requests before `answered` may be lost.
+    /// Ends the opening phase. Relays answer in order, so the open requests before `answered` may
+    /// have been lost, and are sent again.
     fn repeat_requests_before(&mut self, answered: RequestId) {
         for (request, filter) in self
             .opening
@@ -360,7 +369,7 @@ impl Connection {
         self.notice = None;
     }
 
-    // Each of these returns whether the message was asked for.
+    // Handles an event. Like the following methods, it returns whether the message was requested.
 
     fn take_event(&mut self, request: RequestId, event: SignedEvent, now_ms: u64) -> bool {
         let address = event.author();
@@ -443,7 +452,7 @@ impl Connection {
         true
     }
 
-    /// Without an id, the relay means the oldest parcel that has no answer.
+    /// Handles a rejection. One without an id refers to the oldest unanswered parcel.
     fn take_rejection(&mut self, id: Option<EventId>, reason: &str) -> bool {
         let is_meant =
             |it: &Deposit| it.stage == Stage::Sent && id.is_none_or(|id| id == it.event.id());
@@ -468,7 +477,8 @@ impl Connection {
         }
     }
 
-    /// A `NOTICE` counts as the refusal of what then gets no answer.
+    /// Records a `NOTICE`. If a parcel or a fetch then gets no answer, the notice counts as its
+    /// refusal.
     fn take_notice(&mut self, text: &str, now_ms: u64) {
         let error = RelayError::from_refusal(text);
         let mut deposits = self.deposits.iter_mut();

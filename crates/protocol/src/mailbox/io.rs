@@ -1,6 +1,7 @@
-//! What the mailboxes are told and what they want done.
+//! The inputs and effects of the mailboxes' state machine.
 //!
-//! The driver owes one outcome for every [`Effect::Job`] and [`Effect::Seal`], also on failure.
+//! The driver must report one outcome for every [`Effect::Job`] and [`Effect::Seal`], even on
+//! failure.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -29,15 +30,16 @@ pub struct Choice {
 /// What a device does at a relay for one topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Role {
-    /// It reads and writes.
+    /// The device reads and writes.
     Use,
-    /// It has left the topic. It tries once to deposit its statements, beside the events that are there.
+    /// The device has left the topic. It tries once to add its statements to the events that are
+    /// already there.
     Leave,
-    /// It no longer uses the relay, and tries once to erase its parcels.
+    /// The device no longer uses the relay, and tries once to erase its parcels.
     Clear,
 }
 
-/// What the mailboxes are told.
+/// An input of the state machine.
 #[derive(Debug)]
 pub enum Input {
     /// These topics have a mailbox from now on, and no others.
@@ -56,7 +58,7 @@ pub enum Input {
     Connected(ConnectionId, Option<UnixMs>),
     /// A relay has sent a message.
     Received(ConnectionId, FromRelay),
-    /// A connection has ended, or never came about.
+    /// A connection has ended, or could not be opened.
     Failed(ConnectionId, RelayError),
     /// Outcome of [`Effect::Seal`]; `None` if the key could not seal or sign.
     Sealed(ConnectionId, Option<SignedEvent>),
@@ -67,9 +69,9 @@ pub enum Input {
 /// News of one topic.
 #[derive(Debug)]
 pub enum TopicInput {
-    /// It has stored events.
+    /// The topic has stored new events.
     Committed,
-    /// Its log, its secrets or its warning of a lost device may have changed.
+    /// The topic's log, secrets or warning of a lost device may have changed.
     MembersChanged,
     /// Outcome of [`Job::Open`], in the same order; `None` for an event that is no genuine parcel.
     Opened(Vec<Option<Parcel>>),
@@ -83,7 +85,7 @@ pub enum TopicInput {
     Failed,
 }
 
-/// What the mailboxes want done.
+/// An effect that the driver must carry out.
 #[derive(Debug)]
 pub enum Effect {
     /// Dial a relay, and report what it sends.
@@ -92,19 +94,21 @@ pub enum Effect {
     Disconnect(ConnectionId),
     /// Send a message.
     Send(ConnectionId, ToRelay),
-    /// Do this for a topic. Each has one job at a time.
+    /// Run a job for a topic. Each topic has one job at a time.
     Job(GroupId, Job),
     /// Seal and sign a parcel as this device's address in a topic.
     Seal(ConnectionId, GroupId, Box<UnsealedParcel>),
-    /// A relay with the role [`Role::Leave`] or [`Role::Clear`] is done with, and may be forgotten.
+    /// The device has finished with a relay whose role is [`Role::Leave`] or [`Role::Clear`]. The
+    /// relay may be forgotten.
     Cleared(TopicId, RelayUrl),
-    /// All that a relay has of a topic was read just now, and its clock does not differ.
+    /// A relay's parcels for this topic have just been read completely, and its clock agrees with
+    /// ours.
     Read(TopicId),
     /// These own events have come into the mailbox, or are no longer known to be there. Newest first.
     DotsChanged(TopicId, Vec<EventId>),
     /// A relay has failed or recovered, or a topic's users or pause have changed.
     StatusChanged,
-    /// Come back at this monotonic time. A later one replaces it.
+    /// Send [`Input::Tick`] at this monotonic time. A later `Wake` replaces this one.
     Wake {
         /// In milliseconds.
         at_ms: u64,
@@ -118,14 +122,15 @@ pub enum Job {
     Open(Vec<SignedEvent>),
     /// Give the statements of these writers to the membership, and wait until they are stored and in force.
     Merge {
-        /// The new statements in the parcels of each.
+        /// The new statements in each writer's parcels.
         statements: BTreeMap<DeviceId, Vec<SignedEvent>>,
-        /// The writes to entries there. If two remove each other, no [`Job::Take`] brings their notices.
+        /// The writes to entries in each writer's parcels. If two writers remove each other, no
+        /// [`Job::Take`] will deliver the notices among these.
         writes: BTreeMap<DeviceId, Vec<SignedEvent>>,
     },
-    /// Make a [`Snapshot`]. The own parcels hold these events.
+    /// Make a [`Snapshot`]. The argument lists the events that the own parcels hold.
     Load(BTreeSet<EventId>),
-    /// Store the rest of what parcels have brought.
+    /// Store the other contents of the parcels.
     Take(Mail),
 }
 
@@ -134,16 +139,17 @@ pub enum Job {
 pub struct Parcel {
     /// Its label.
     pub label: ParcelLabel,
-    /// `None` if it does not open here.
+    /// The contents, or `None` if this device cannot decrypt them.
     pub contents: Option<Contents>,
-    /// Whether it opens for nobody.
+    /// Whether the parcel is sealed for no reader at all.
     pub is_blank: bool,
 }
 
-/// What parcels have brought beside statements. Nobody has checked the events or the secrets.
+/// The contents of parcels, apart from statements. Neither the events nor the secrets are verified
+/// yet.
 #[derive(Debug, Default)]
 pub struct Mail {
-    /// Deletions first.
+    /// The events, deletions first.
     pub events: Vec<SignedEvent>,
     /// Epochs with their secrets.
     pub secrets: Vec<(EventId, EpochSecret)>,
@@ -157,15 +163,16 @@ pub struct Mail {
     pub heard_at: BTreeMap<(AuthorId, PeerId), UnixMs>,
 }
 
-/// What this device has for a topic's mailbox.
+/// The state from which this device fills a topic's mailbox.
 ///
-/// The driver must read the events first, and `members` and `has_lost_device` afterwards. Then these know of
-/// every loss that the writer of an event knew, and no event is sealed for such a device.
+/// The driver must read the events first, and `members` and `has_lost_device` afterwards. These two
+/// then reflect every loss that the writer of an event knew of, so no event is sealed for a lost
+/// device.
 #[derive(Debug, Default)]
 pub struct Snapshot {
     /// The own live events of the [`loaded_times`](super::loaded_times), the newest of each kind first.
     pub events: Vec<SignedEvent>,
-    /// Those that every member of their time has confirmed.
+    /// The ids of those events that everybody who was a member at their time has confirmed.
     pub confirmed: BTreeSet<EventId>,
     /// The posts and values that a member has not confirmed, with their times, whether `events` has them or not.
     pub messages: Vec<(EventId, UnixMs)>,
@@ -175,7 +182,7 @@ pub struct Snapshot {
     pub receipts: Vec<EventId>,
     /// The time of the topic's newest event.
     pub active_at: UnixMs,
-    /// The log.
+    /// The membership log, as the mailbox sees it.
     pub members: Members,
     /// Whether the topic warns of a lost device. `events` then has only the warnings.
     pub has_lost_device: bool,
@@ -193,7 +200,7 @@ pub struct Snapshot {
 pub struct UnsealedParcel {
     /// Its label.
     pub label: ParcelLabel,
-    /// What it says.
+    /// Its contents.
     pub contents: Contents,
     /// The addresses that get a slot. Without any, the parcel is blank.
     pub readers: Vec<Address>,

@@ -1,6 +1,6 @@
-//! One relay: when it is dialled, read and written, and what it last did.
+//! The link to one relay: when it is dialled, read and written, and its latest results.
 //!
-//! A relay that works for reading is read: a failure to store a parcel pauses only the writing.
+//! A failure to store a parcel pauses only the writing. The relay is still read.
 
 use kukuri_domain::{Now, SignedEvent, TopicId, UnixMs, limits::EVENT_FUTURE_MS_MAX};
 use kukuri_ports::{FromRelay, RelayError};
@@ -14,13 +14,13 @@ use super::{
     packing::OwnParcel,
 };
 
-/// A connection that lasts so long ends the doubling of the pause, in milliseconds.
+/// The age of a connection at which the backoff is reset, in milliseconds.
 const STEADY_MS: u64 = 15 * 60_000;
 
 /// How long a relay fails before the user is offered another, in milliseconds.
 const REPLACE_AFTER_MS: u64 = 7 * 24 * 60 * 60_000;
 
-/// What a relay last did.
+/// The latest results of a relay.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Outcome {
     /// When it last answered a fetch.
@@ -29,16 +29,17 @@ pub struct Outcome {
     pub stored_at: Option<UnixMs>,
     /// Its last failure with the time, unless it has recovered.
     pub failure: Option<(RelayError, UnixMs)>,
-    /// Its first failure since it last did all that it was asked.
+    /// The time of its first failure since it last completed all requests.
     #[serde(default)]
     pub failing_since: Option<UnixMs>,
-    /// Whether it has done that in this run of the node.
+    /// Whether it has completed all requests at some point in this run of the node.
     #[serde(skip)]
     has_worked: bool,
 }
 
 impl Outcome {
-    /// Adds what an earlier run of the node has seen. Its failure stands until the relay answers.
+    /// Merges in the outcome from an earlier run of the node. That run's failure stands until the
+    /// relay answers a fetch.
     pub fn after(self, earlier: Self) -> Self {
         Self {
             failure: self
@@ -88,9 +89,9 @@ pub(super) struct Link {
     early_dials: EarlyDials,
     /// Whether the last connection ended by an outage, so that it may be dialled early.
     may_hurry: bool,
-    /// Whether the present or next dial is such a one.
+    /// Whether the current or next dial is an early one.
     is_hurried: bool,
-    /// The end of the pause after it has put off a fetch.
+    /// The end of the pause after the relay has rate-limited a fetch.
     reads_at_ms: u64,
     writing: Backoff,
     budget: Budget,
@@ -108,14 +109,14 @@ struct Dial {
     at_ms: u64,
     /// `None` until it is open.
     connection: Option<Connection>,
-    /// The relay's time, and the monotonic time at which it was told.
+    /// The relay's time, and the monotonic time at which it reported that.
     relay_clock: Option<(UnixMs, u64)>,
     /// Whether all topics were read on it.
     was_read: bool,
     sealing: Option<Sealing>,
 }
 
-/// How far all topics are at a relay, the least first.
+/// The progress of a topic at a relay, the least advanced first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Progress {
     Reading,
@@ -190,7 +191,8 @@ impl Link {
         }
     }
 
-    /// Whether one of the two clocks is wrong. The relay is still read and written, since it may be the relay's.
+    /// Returns whether the relay's clock differs from ours. The relay is still read and written,
+    /// since its clock may be the wrong one.
     pub(super) fn clock_differs(&self) -> bool {
         self.clock_differed_at.is_some()
     }
@@ -205,7 +207,8 @@ impl Link {
         self.dial.take().map(|dial| dial.id)
     }
 
-    /// A complete read forgives the earlier failures.
+    /// Records a failure, and starts a pause. The backoff is reset first if the connection lasted
+    /// long, or if an outage came after a complete read.
     pub(super) fn fail(&mut self, error: RelayError, now: Now) {
         self.may_hurry = error.is_outage();
         let is_forgiven = self.dial.as_ref().is_some_and(|dial| {
@@ -231,7 +234,7 @@ impl Link {
         }
     }
 
-    /// Forgets all failures, for the user or a new network.
+    /// Resets all backoffs, because the user asked for a retry or the network has changed.
     pub(super) fn end_pause(&mut self) {
         self.dialling = Backoff::default();
         self.writing = Backoff::default();
@@ -240,13 +243,13 @@ impl Link {
 
     // --- reading and writing -----------------------------------------------------------------
 
-    /// The connection, if it may be asked now.
+    /// Returns the connection, unless fetches are paused.
     pub(super) fn reader(&mut self, now: Now) -> Option<&mut Connection> {
         let may_ask = self.reads_at_ms <= now.mono_ms;
         self.connection_mut().filter(|_| may_ask)
     }
 
-    /// From when on a parcel may be sent.
+    /// Returns the earliest time at which a parcel of this urgency may be sent.
     pub(super) fn writes_at_ms(&self, urgency: Urgency) -> u64 {
         self.budget
             .allows_at_ms(urgency)
@@ -306,7 +309,7 @@ impl Link {
             .map_or(Ok(()), |it| it.receive(message, now.mono_ms))
     }
 
-    /// Does what is due, and returns what has come of the requests. An error ends the connection.
+    /// Does what is due, and returns the results of the requests. An error ends the connection.
     pub(super) fn advance(&mut self, now: Now) -> Result<Vec<(TopicId, Report)>, RelayError> {
         let Some(connection) = self.connection_mut() else {
             let is_late = self
@@ -355,7 +358,7 @@ impl Link {
         }
     }
 
-    /// Forgets the last failure. A difference of the clocks stays.
+    /// Clears the last failure. A difference of the clocks is still reported.
     fn clear_failure(&mut self) {
         self.outcome.failure = self
             .clock_differed_at

@@ -41,7 +41,7 @@ pub(super) struct Summary {
     receipts: BTreeSet<EventId>,
 }
 
-/// A parcel that is to be written.
+/// A parcel that has to be written.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Due {
     pub(super) number: u8,
@@ -52,9 +52,9 @@ pub(super) struct Due {
 /// What a parcel is to hold.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Load {
-    /// Nothing, and it opens for nobody.
+    /// Nothing. The parcel is sealed for no reader.
     Blank,
-    /// The secret and these receipts.
+    /// The epoch's secret and these receipts.
     Head(Vec<EventId>),
     /// These wanted events.
     Events(Vec<EventId>),
@@ -118,12 +118,14 @@ pub(super) fn plan(
 ) -> Vec<Due> {
     match (role, wanted.filter(|wanted| wanted.may_write())) {
         (Role::Use, None) => Vec::new(),
-        // Nobody may let this device in, so no head must say that it reads here.
+        // No device may admit this one, so blank its parcels: no head may claim that it reads this
+        // mailbox.
         (Role::Use, Some(wanted)) if wanted.is_waiting && wanted.members.devices.is_empty() => {
             own.values().filter_map(blank).collect()
         }
         (Role::Use, Some(wanted)) => {
-            // Each copy of a profile has received the other's events, and they would overwrite the head in turn.
+            // Send no receipt for events in our own parcels. Two copies of a profile have each
+            // received the other's events, and would otherwise overwrite the head in turn.
             let held = BTreeSet::from_iter(own.values().flat_map(OwnParcel::events));
             receipts.extend(wanted.receipts.iter().filter(|id| !held.contains(id)));
             receipts.retain(|_| !wanted.has_lost_device());
@@ -175,16 +177,19 @@ fn plan_head(
     })
 }
 
-/// Puts each missing event into the first parcel with room. All that is no longer wanted counts as room.
+/// Puts each missing event into the first parcel with room. Events that are no longer wanted count
+/// as free room.
 fn pack(role: Role, own: &OwnParcels, wanted: &Wanted, now: UnixMs) -> Vec<Due> {
     let present = BTreeSet::from_iter(own.values().flat_map(OwnParcel::events));
-    // Whoever has left adds only statements, and keeps what has had its dot.
+    // A device that has left adds only statements, and keeps the events that it has shown as
+    // deposited.
     let missing = wanted
         .events
         .iter()
         .filter(|event| role == Role::Use || event.is_statement());
     let mut missing = Vec::from_iter(missing.filter(|event| !present.contains(&event.id())));
-    // A removal counts only with the statements on which it builds. So does a leave.
+    // A removal or a leave counts only with the statements on which it builds, so they share its
+    // urgency.
     let lacks_taking = missing
         .iter()
         .any(|event| wanted.members.takings.contains(&event.id()));
@@ -245,8 +250,8 @@ fn pack(role: Role, own: &OwnParcels, wanted: &Wanted, now: UnixMs) -> Vec<Due> 
     plan
 }
 
-/// Puts each side parcel into one of the `free` parcels, in place of the erasing that `plan` may have for it. A new
-/// one takes the last, which events need least.
+/// Assigns each side parcel to one of the `free` parcels, and drops any erasure that `plan` has for
+/// that number. New side parcels take the highest numbers, which events need last.
 fn plan_side_parcels(
     own: &OwnParcels,
     wanted: &Wanted,

@@ -1,6 +1,7 @@
-//! One topic at one relay: how far it was read on this connection, and what the relay has.
+//! The state of one topic at one relay: how far it has been read on this connection, and which
+//! parcels the relay has.
 //!
-//! Must never let an earlier parcel replace a later one of the same read.
+//! Must never let an older parcel replace a newer one from the same read.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -44,10 +45,10 @@ pub(super) struct Replica {
     pub(super) receipts: BTreeMap<ParcelId, EventId>,
     /// The heads of others, unless they are blank.
     heads: BTreeMap<Address, Head>,
-    /// The opened parcels that are not taken yet.
+    /// The decrypted parcels whose contents are not stored yet.
     pub(super) waiting: BTreeMap<ParcelId, Waiting>,
     pub(super) due: Vec<Due>,
-    /// Since when a parcel is due without a break.
+    /// The time since which some parcel has always been due.
     due_since_ms: u64,
     /// Before this time, receipts alone are no reason to write.
     receipts_at_ms: u64,
@@ -61,8 +62,8 @@ pub(super) struct Head {
 }
 
 impl Head {
-    /// The latest time of an event that its writer accepts for certain. It follows from the expiry, because
-    /// `written_at` can stay ahead after a wrong clock was corrected.
+    /// Returns the latest event time that the head's writer is certain to accept. It is derived
+    /// from the expiry, because `written_at` can stay ahead after a wrong clock was corrected.
     pub(super) fn accepts_until(&self) -> UnixMs {
         let clock = self.expires_at.0.saturating_sub(PARCEL_LIFE_MS);
         UnixMs(clock + EVENT_FUTURE_MS_MAX)
@@ -73,15 +74,15 @@ impl Head {
 pub(super) struct Waiting {
     pub(super) written_at: UnixMs,
     pub(super) contents: Contents,
-    /// Whether the membership has had its statements.
+    /// Whether its statements have been given to the membership.
     pub(super) is_merged: bool,
 }
 
 #[derive(Debug, Default)]
 struct Read {
-    /// `None` until it begins.
+    /// The connection on which the read runs, or `None` until it begins.
     connection: Option<ConnectionId>,
-    /// Since when it is waited for.
+    /// When the wait for this read began.
     since_ms: u64,
     unread: BTreeSet<Address>,
     /// The addresses that were asked for, and whose parcels are not opened yet.
@@ -90,7 +91,7 @@ struct Read {
     dates: BTreeMap<ParcelId, u64>,
     /// When all its parcels were opened.
     fetched_ms: Option<u64>,
-    /// When their statements were in force too.
+    /// When the parcels' statements had been applied too.
     ended_ms: Option<u64>,
     /// Whether another process has written an own parcel since.
     has_seen_copy: bool,
@@ -125,7 +126,7 @@ impl Replica {
         self.waiting.clear();
     }
 
-    /// Whether it was not read on this connection, or a day ago.
+    /// Returns whether the relay has not been read on this connection, or was last read a day ago.
     pub(super) fn is_read_due(&self, now: Now) -> bool {
         let ended_ms = self.read.ended_ms;
         self.read.connection.is_none()
@@ -174,7 +175,8 @@ impl Replica {
         sent.is_some_and(|(date, sent)| id == *sent || label.created_at < *date)
     }
 
-    /// Another process has written an own parcel. Before the first fetch, the relay may just tell what it has stored.
+    /// Records that another process has written an own parcel. This counts only after the first
+    /// fetch, because before it the relay may just be sending what it has stored.
     pub(super) fn record_copy(&mut self) {
         self.read.has_seen_copy |= self.is_fetched();
     }
@@ -224,7 +226,7 @@ impl Replica {
         true
     }
 
-    /// The relay has given all parcels of an address. It has lost the others.
+    /// Ends the fetch of an address, and forgets the parcels that the relay did not return.
     pub(super) fn end_fetch(&mut self, address: Address, is_own: bool) {
         self.read.asked.remove(&address);
         let has = |number: u8| self.read.dates.contains_key(&(address, number));
@@ -247,14 +249,15 @@ impl Replica {
         self.read.fetched_ms.is_some()
     }
 
-    /// Whether its parcels may be used: all are here, and no other relay is being fetched, or not for long.
+    /// Returns whether the parcels may be used: all have arrived, and either no other relay is
+    /// still being fetched, or the wait for the others is over.
     pub(super) fn is_ripe(&self, are_others_fetching: bool, now: Now) -> bool {
         let fetched_ms = self.read.fetched_ms;
         fetched_ms
             .is_some_and(|at_ms| !are_others_fetching || at_ms + OTHER_RELAYS_MS <= now.mono_ms)
     }
 
-    /// Returns whether the read had not ended yet.
+    /// Marks the read as ended. Returns `false` if it had already ended.
     pub(super) fn end_read(&mut self, now: Now) -> bool {
         let ends = self.read.ended_ms.is_none();
         if ends {
@@ -276,13 +279,13 @@ impl Replica {
             && now.mono_ms < self.read.since_ms + ANSWER_MS
     }
 
-    /// Whether it was read lately enough to say what the relay has.
+    /// Returns whether the last read is recent enough to show what the relay has.
     pub(super) fn is_known(&self, now: Now) -> bool {
         self.was_read_ms
             .is_some_and(|at_ms| now.mono_ms < at_ms + EVIDENCE_MS)
     }
 
-    /// The relay has given back a parcel that was just written.
+    /// Records that the relay has returned a parcel that was just written.
     pub(super) fn add_stored(&mut self, parcel: OwnParcel, now: Now) {
         if parcel.label.number == HEAD {
             self.receipts_at_ms = now.mono_ms + RECEIPTS_EVERY_MS;
@@ -315,11 +318,11 @@ impl Replica {
         );
     }
 
-    /// The most urgent parcel, and since when any is due.
+    /// Returns the most urgent parcel, and the time since which some parcel has been due.
     pub(super) fn next_due(&self, now: Now) -> Option<(&Due, u64)> {
         let is_ready =
             |due: &&Due| due.urgency > Urgency::Receipts || self.receipts_at_ms <= now.mono_ms;
-        // Of equals, `max_by_key` returns the last.
+        // Reverse, because `max_by_key` returns the last of equal elements.
         let due = self.due.iter().rev().filter(is_ready);
         Some((due.max_by_key(|due| due.urgency)?, self.due_since_ms))
     }
@@ -352,7 +355,7 @@ impl Replica {
             .any(|event| event.id() == id)
     }
 
-    /// The events that the relay has given back, sealed for the present devices.
+    /// Returns the events that the relay has given back in parcels sealed for the current devices.
     pub(super) fn deposited(&self, wanted: &Wanted, now: Now) -> impl Iterator<Item = EventId> {
         let sealed_for = Some(wanted.sealed_for);
         let parcels = self.own.values().filter(move |parcel| {

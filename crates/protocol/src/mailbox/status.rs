@@ -1,7 +1,7 @@
-//! What the user is told about a mailbox.
+//! The status of a mailbox, as the user sees it.
 //!
-//! Must never say that an event is in the mailbox unless a relay has given it back, and another person looks
-//! there.
+//! Must never say that an event is in the mailbox unless a relay has given it back and another
+//! person reads there.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -28,17 +28,18 @@ use crate::safeguard::Safeguard;
 /// The mailbox of one topic.
 #[derive(Debug, Clone, Default)]
 pub struct Status {
-    /// Where each relay stands, and what it last did for any topic.
+    /// Each relay's state for this topic, and its latest results for any topic.
     pub relays: BTreeMap<RelayUrl, (RelayState, Outcome)>,
-    /// Those that were read to the end on the present connection, whether they store parcels or not.
+    /// The relays that were read completely on the current connection, whether or not they store
+    /// parcels.
     pub read: BTreeSet<RelayUrl>,
     /// The parcels that wait for their turn, at all relays together.
     pub waiting: usize,
-    /// What the relays have shown.
+    /// The facts that the relays' parcels prove.
     pub evidence: Evidence,
 }
 
-/// What the relays of a topic have shown.
+/// The facts that the parcels at a topic's relays prove.
 #[derive(Debug, Clone, Default)]
 pub struct Evidence {
     /// The own events and statements that are in the mailbox.
@@ -47,19 +48,22 @@ pub struct Evidence {
     pub has_log: bool,
     /// The other people who have no head at any relay; `None` until one was read.
     pub missing: Option<BTreeSet<AuthorId>>,
-    /// The other people whose latest head does not open here, although they have had time to learn of this device.
+    /// The other people whose latest head this device cannot decrypt, although they have had time
+    /// to learn of it.
     pub unaware: BTreeSet<AuthorId>,
-    /// The other people who have a head that opens here, at each relay.
+    /// For each relay, the other people whose head this device can decrypt.
     pub readers: BTreeMap<RelayUrl, BTreeSet<AuthorId>>,
-    /// How many own messages that a member has not confirmed belong into the mailbox, and are not known to be there.
+    /// The number of unconfirmed own messages that belong in the mailbox, but are not known to be
+    /// there.
     pub unsent: usize,
-    /// The times of those that do not belong there, for their age, their size or lack of room.
+    /// The times of the unconfirmed messages that are left out, because of their age, their size or
+    /// a lack of room.
     pub left_out: Vec<UnixMs>,
     /// Whether another process writes as this device.
     pub runs_twice: bool,
     /// Whether a message that a relay has does not count as deposited, because this device's clock may be ahead.
     pub is_clock_doubted: bool,
-    /// Why posts stay out of it.
+    /// The reason why posts are kept out of the mailbox, if any.
     pub pause: Option<Pause>,
 }
 
@@ -138,7 +142,8 @@ impl Evidence {
         evidence.missing = (!evidence.readers.is_empty()).then(|| missing.collect());
 
         if wanted.is_clock_doubted {
-            // A reader's head shows which time its clock has passed. It may refuse any later event but a statement.
+            // A reader's head shows a time that its clock has passed. The reader may refuse any
+            // later event, except a statement.
             let heads = latest.values().filter(|head| head.opens_here);
             let accepted_until = heads.map(Head::accepts_until).max().unwrap_or_default();
             let mut messages = wanted.messages.iter();
@@ -152,7 +157,8 @@ impl Evidence {
 
         latest.retain(|_, head| !head.opens_here);
         let is_after_joining = |head: &Head| head.written_at.secs() > members.joined_at.secs();
-        // That person may have removed this device. The others then read the removal first, and take nothing.
+        // A person whose newer head is not sealed for this device may have removed it. The others
+        // would then read the removal first, and accept none of its events.
         if latest.values().any(is_after_joining) && Safeguard::RequireAnotherHead.is_on() {
             deposited.clear();
         }
@@ -174,7 +180,8 @@ impl Evidence {
         evidence
     }
 
-    /// The newest events that have gained or lost their dot.
+    /// Returns the newest events that have entered or left the mailbox, so that their delivery mark
+    /// changes.
     pub(super) fn changed_dots(&self, before: &Self, wanted: &Wanted) -> Vec<EventId> {
         let mut changed = Vec::from_iter(
             self.deposited
@@ -235,7 +242,7 @@ impl Mailboxes {
         Some(status)
     }
 
-    /// What each relay last did.
+    /// Returns the latest results of each relay.
     pub fn outcomes(&self) -> BTreeMap<RelayUrl, Outcome> {
         let links = self.links.iter();
         links
@@ -243,9 +250,9 @@ impl Mailboxes {
             .collect()
     }
 
-    /// Whether a topic, or with `None` every topic, has read its relays and sent what it can. Only parcels may
-    /// be left that are no post or removal and have to wait for the budget. A relay that has failed is not
-    /// waited for, unless it is being dialled early and no other one works.
+    /// Returns whether a topic, or with `None` every topic, has read its relays and sent what it
+    /// can. Parcels that wait for the budget may remain, unless they hold a post or a removal. A
+    /// failed relay is not waited for, unless it is being dialled early and no other relay works.
     pub fn is_settled(&self, topic: Option<TopicId>, now: Now) -> bool {
         // The messages of a direct message that is not open yet travel in other topics.
         let topic = topic.filter(|id| !self.topics.get(id).is_some_and(Topic::is_waiting));

@@ -1,8 +1,9 @@
-//! The mailbox of one topic, over all its relays.
+//! The mailbox of one topic, across all its relays.
 //!
-//! It has one job at a time, in this order: open parcels, load what the store and the log say now, merge the
-//! parcels' statements, take the rest. Must never take an event before the statements that came with it are in
-//! force: a relay could drop a removal and deliver a post, which this device would pass to the removed one.
+//! It runs one job at a time, in this order: decrypt parcels, load the current state of the store
+//! and the log, merge the parcels' statements, and store their other contents. It must never store
+//! an event before the statements that came with it are applied. Otherwise a relay could drop a
+//! removal and deliver a post, which this device would pass on to the removed member.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -32,10 +33,12 @@ use crate::{membership::SideParcel, safeguard::Safeguard};
 /// The least time between two loads because of new events, in milliseconds.
 const LOAD_PAUSE_MS: u64 = 200;
 
-/// The most time between two loads, in milliseconds. Events and parcels age without a notice.
+/// The longest time between two loads, in milliseconds. No input announces that events and parcels
+/// have aged.
 const LOAD_EVERY_MS: u64 = 60 * 60_000;
 
-/// The same while the user is warned of a lost device, or of messages that are left out. No notice ends a warning.
+/// The longest time between two loads while the user is warned of a lost device or of left-out
+/// messages. No input announces the end of such a warning.
 const LOAD_WHILE_WARNING_EVERY_MS: u64 = 60_000;
 
 /// The pause after a job has failed, in milliseconds.
@@ -50,7 +53,7 @@ pub(super) struct Topic {
     pub(super) replicas: BTreeMap<RelayUrl, Replica>,
     /// `None` until the first load.
     pub(super) wanted: Option<Wanted>,
-    /// The addresses that have a place.
+    /// The addresses that have access.
     addresses: BTreeMap<Address, DeviceId>,
     /// The addresses that have left since they were fetched, each with the statement of its leave.
     leavers: BTreeMap<Address, EventId>,
@@ -65,7 +68,7 @@ pub(super) struct Topic {
     loaded_ms: u64,
     retry_at_ms: Option<u64>,
     must_plan: bool,
-    /// What the next review reports.
+    /// The changes that the next review will report.
     changes: Changes,
     pub(super) evidence: Evidence,
 }
@@ -75,7 +78,7 @@ pub(super) struct Topic {
 struct Arrival {
     relay: RelayUrl,
     connection: ConnectionId,
-    /// The address, if they are all that the relay has of it.
+    /// The address, if these parcels are the complete answer to its fetch.
     fetched: Option<Address>,
     parcels: Vec<SignedEvent>,
 }
@@ -90,7 +93,7 @@ enum Running {
     Take(Vec<(RelayUrl, ParcelId)>),
 }
 
-/// What a [`review`](Topic::review) has found.
+/// The changes that a [`review`](Topic::review) has found.
 #[derive(Debug, Default)]
 pub(super) struct Changes {
     pub(super) dots: Vec<EventId>,
@@ -232,7 +235,8 @@ impl Topic {
 
     // --- reading -----------------------------------------------------------------------------
 
-    /// Whether it needs a connection to this relay. A device without a place does not, unless it waits for one.
+    /// Whether it needs a connection to this relay. A device without access does not, unless it
+    /// waits to be admitted.
     pub(super) fn uses(&self, url: &RelayUrl) -> bool {
         self.replica(url)
             .is_some_and(|replica| match (replica.role, &self.wanted) {
@@ -290,7 +294,7 @@ impl Topic {
 
     pub(super) fn subscribed_at(&self, url: &RelayUrl) -> impl Iterator<Item = Address> {
         let is_used = self.uses(url) && self.replicas[url].role == Role::Use;
-        // The own one too: the profile may have been copied.
+        // Subscribe to the own address too, to notice if the profile has been copied.
         self.addresses.keys().copied().filter(move |_| is_used)
     }
 
@@ -317,7 +321,7 @@ impl Topic {
                 }
                 (None, vec![parcel])
             }
-            // Nobody knows what the relay has now.
+            // The relay may or may not have the parcel now, so fetch the own address again.
             Report::NotStored(RelayError::NotKept | RelayError::Silent) => {
                 return replica.add_unread(self.own, now);
             }
@@ -364,7 +368,7 @@ impl Topic {
             }
             if let Some(address) = arrival.fetched {
                 replica.end_fetch(address, address == self.own);
-                // The store has to say which of their events have ended.
+                // Reload, because only the store knows which events of the own parcels have ended.
                 self.must_load |= address == self.own;
             }
         }
@@ -439,7 +443,7 @@ impl Topic {
             .any(|replica| replica.role != Role::Clear)
     }
 
-    /// Whether a load is due or under way, without which it cannot tell who belongs to the topic.
+    /// Returns whether the topic needs its members and has to load them first.
     fn must_know_members(&self) -> bool {
         self.needs_members() && (self.must_load || self.wanted.is_none())
     }
@@ -525,7 +529,8 @@ impl Topic {
             }
         }
         by_writer.retain(|_, statements| {
-            // Only equal copies go: a forged statement may claim the id of a genuine one.
+            // Remove only identical copies, because a forged statement may claim the id of a
+            // genuine one.
             statements.sort_by_key(SignedEvent::order);
             statements.dedup();
             !statements.is_empty()
@@ -570,8 +575,9 @@ impl Topic {
         }
     }
 
-    /// Takes the parcels whose writers have a place or have brought their own leave, and whose takings are in the
-    /// log. The others stay: a later statement may free them.
+    /// Builds the job that stores the waiting parcels. A parcel is ready if its writer has access
+    /// or has brought its own leave, and the log has the removals that its writer knew. The others
+    /// keep waiting, because a later statement may make them ready.
     fn take_job(&self, may_take: impl Fn(&Replica, &Waiting) -> bool) -> Option<(Running, Job)> {
         let members = &self.wanted.as_ref().filter(|it| it.members.is_in)?.members;
         let knows_takings = |contents: &Contents| {
@@ -631,7 +637,8 @@ impl Topic {
         (!taken.is_empty()).then_some((Running::Take(taken), Job::Take(mail)))
     }
 
-    /// Forgets parcels that were taken, and keeps the receipt of each that another device wrote and this one has whole.
+    /// Drops the parcels that were stored. It keeps the receipt of each that another device wrote,
+    /// if none of its events was refused.
     fn confirm_parcels(&mut self, taken: &[(RelayUrl, ParcelId)], refused: &BTreeSet<EventId>) {
         for (url, id @ (writer, _)) in taken {
             if let Some(replica) = self.replicas.get_mut(url)
@@ -646,12 +653,13 @@ impl Topic {
 
     // --- writing -----------------------------------------------------------------------------
 
-    /// Whether it has dealt with all that has arrived, and knows the present members.
+    /// Returns whether the topic has processed everything that arrived, and knows the current
+    /// members.
     fn is_current(&self) -> bool {
         self.job.is_none() && self.retry_at_ms.is_none() && !self.must_know_members()
     }
 
-    /// Plans anew if anything has changed, and lets go of the relays that are cleared.
+    /// Plans the writes again if anything has changed, and drops the relays that have been cleared.
     pub(super) fn review(&mut self, links: &Links, now: Now) -> Changes {
         if !self.is_current() || !mem::take(&mut self.must_plan) {
             return Changes::default();
@@ -669,7 +677,8 @@ impl Topic {
             .map(|(url, _)| url)
             .collect();
         if let Some(wanted) = &self.wanted {
-            // With a wrong clock, the others refuse what this device writes, or it takes their heads for expired.
+            // Ignore relays whose clock differs. If ours is wrong, the others refuse what this
+            // device writes, or it takes their heads for expired.
             let replicas = self
                 .replicas
                 .iter()
@@ -682,7 +691,8 @@ impl Topic {
         changes
     }
 
-    /// The parcel that goes to this relay next, and since when any is due. There is none before it was read.
+    /// Returns the next parcel for this relay, and the time since which some parcel has been due.
+    /// Returns `None` until the relay has been read.
     pub(super) fn next_due(&self, url: &RelayUrl, now: Now) -> Option<(&Due, u64)> {
         let replica = self
             .replica(url)
@@ -736,7 +746,7 @@ impl Topic {
         Some(unsealed)
     }
 
-    /// What is left to do at this relay.
+    /// Returns how far this topic has got at a relay.
     pub(super) fn progress_at(&self, url: &RelayUrl) -> Progress {
         match self.replica(url).filter(|_| self.uses(url)) {
             Some(replica) if replica.read_ended_ms().is_none() => Progress::Reading,
@@ -745,7 +755,7 @@ impl Topic {
         }
     }
 
-    /// Whether it has a job, or news from the store for which one is about to begin.
+    /// Returns whether a job is running, or is about to begin because the store has new events.
     pub(super) fn is_busy(&self) -> bool {
         let has_news = self.has_commits && self.needs_members();
         self.retry_at_ms.is_none() && (!self.is_current() || has_news)

@@ -1,7 +1,8 @@
-//! Whether a relay can hold a mailbox.
+//! Tests whether a relay can hold a mailbox.
 //!
-//! A throw-away key writes a parcel and overwrites it. A new connection must get only the second, also if it asks for
-//! the first by its id. The deadlines are those of every connection.
+//! A throw-away key writes a parcel and overwrites it. A new connection must then get only the
+//! second parcel, even if it asks for the first by its id. The usual deadlines of a connection
+//! apply.
 
 use std::collections::VecDeque;
 
@@ -16,24 +17,25 @@ use super::{
 /// A trial belongs to no topic.
 const NO_TOPIC: TopicId = TopicId([0; 32]);
 
-/// What happens on one of the two connections of a trial.
+/// The state of one of a trial's two connections.
 #[derive(Debug)]
 pub struct Trial {
     connection: Connection,
     overwritten: SignedEvent,
-    /// The first is under way.
+    /// The remaining steps. The first one is running.
     steps: VecDeque<Step>,
 }
 
 #[derive(Debug)]
 enum Step {
-    /// A fetch, and what it must bring.
+    /// A fetch, and the parcel that it must return.
     Fetch(ParcelFilter, Option<SignedEvent>),
     Store(SignedEvent),
 }
 
 impl Trial {
-    /// The connection that writes both parcels. It reads first, as a node does, so a greeting passes for no refusal.
+    /// Starts the connection that writes both parcels. It reads first, as a node does, so that a
+    /// relay's greeting is not mistaken for a refusal.
     pub fn writing([first, second]: &[SignedEvent; 2], now_ms: u64) -> Self {
         let steps = [
             Step::Fetch(ParcelFilter::Stored(first.author()), None),
@@ -43,7 +45,7 @@ impl Trial {
         Self::new(first, steps.into(), now_ms)
     }
 
-    /// The connection that looks for them afterwards.
+    /// Starts the connection that reads the parcels back.
     pub fn reading([first, second]: &[SignedEvent; 2], now_ms: u64) -> Self {
         let steps = [
             Step::Fetch(ParcelFilter::Stored(first.author()), Some(second.clone())),
@@ -62,10 +64,10 @@ impl Trial {
         this
     }
 
-    /// Takes a message, or with `None` the time of [`wakes_at_ms`](Self::wakes_at_ms).
+    /// Handles a message, or with `None` the timer from [`wakes_at_ms`](Self::wakes_at_ms).
     ///
     /// # Errors
-    /// Why the relay is unfit.
+    /// The reason why the relay is unfit.
     pub fn handle(&mut self, message: Option<FromRelay>, now_ms: u64) -> Result<(), RelayError> {
         if let Some(message) = message {
             self.connection.receive(message, now_ms)?;
@@ -94,7 +96,7 @@ impl Trial {
         self.steps.is_empty()
     }
 
-    /// What is to be sent.
+    /// Takes the messages that are to be sent.
     pub fn take_messages(&mut self) -> Vec<ToRelay> {
         self.connection.take_messages()
     }

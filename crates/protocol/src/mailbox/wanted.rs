@@ -1,4 +1,5 @@
-//! What a device wants to have in a topic's mailbox, and why it sometimes writes less.
+//! The events that a device wants to have in a topic's mailbox, and the reasons for which it
+//! pauses.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -23,7 +24,8 @@ use crate::{
 
 pub(super) const DAY_MS: u64 = 24 * 60 * 60_000;
 
-/// A parcel that expires later than this was written by a clock that was ahead, in milliseconds.
+/// The longest plausible remaining life of a parcel, in milliseconds. A parcel with a longer one
+/// was written by a clock that was ahead.
 pub(super) const LIFE_MS_MAX: u64 = PARCEL_LIFE_MS + DAY_MS;
 
 /// Why a device keeps its posts out of a mailbox. It still reads.
@@ -42,26 +44,27 @@ pub enum Pause {
     FloodedLog,
 }
 
-/// When the own events were written that a [`Snapshot`] has. Those that were wanted until lately are among them, so
-/// that their writer can be told.
+/// Returns the range of times from which a [`Snapshot`] loads own events. It includes events that
+/// were wanted until recently, so that their writer can be told that they have left the mailbox.
 pub fn loaded_times(now: UnixMs) -> Range<UnixMs> {
     let span_ms = UNCONFIRMED_LIFE_MS + PARCEL_LIFE_MS;
     UnixMs(now.0.saturating_sub(span_ms))..UnixMs(now.0.saturating_add(EVENT_FUTURE_MS_MAX))
 }
 
-/// Why an own event belongs into a mailbox, the first to get room first.
+/// The reason why an own event belongs in a mailbox. Earlier variants get room first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Rank {
     Unconfirmed,
     SmallCopy,
     UnconfirmedAndOld,
-    /// Newcomers and further devices may still lack it.
+    /// Everybody has confirmed it, but newcomers and new devices may still lack it.
     Confirmed,
 }
 
 impl Rank {
-    /// Every event is wanted as long as a parcel lives. Otherwise a deletion could leave the mailbox before its
-    /// post, which another device of the same person has put there.
+    /// Ranks an event, or returns `None` if it is too old. Every event is wanted for as long as a
+    /// parcel lives. Otherwise a deletion could leave the mailbox before its post, which another
+    /// device of the same person may have put there.
     fn of(event: &SignedEvent, is_confirmed: bool, now: UnixMs) -> Option<Self> {
         let age_ms = now.0.saturating_sub(event.order().at().0);
         match age_ms {
@@ -83,7 +86,7 @@ pub(super) struct Wanted {
     /// Statements, then the other events by their [`Rank`].
     pub(super) events: Vec<SignedEvent>,
     positions: BTreeMap<EventId, usize>,
-    /// They get only the parcels that `events` leave free, in this order.
+    /// The side parcels, by priority. They get only the parcels that `events` leave free.
     pub(super) side_parcels: Vec<SideParcel>,
     pub(super) is_clock_doubted: bool,
     pub(super) ended: BTreeSet<EventId>,

@@ -1,7 +1,8 @@
-//! Admission: what others ask of this device, and what they get.
+//! Answers the questions of other devices.
 //!
-//! Owns who is let in, and who is told the log or a secret. The state decides, not a shared key. Must
-//! never tell anything to an endpoint without a place, except that it is out (`dismissal`).
+//! Decides who is admitted, and who gets the log or a secret. The membership state decides that,
+//! not a shared key. Must never tell an endpoint without access anything, except that it has been
+//! removed (`dismissal`).
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet, VecDeque};
 
@@ -15,15 +16,16 @@ use kukuri_domain::{
 use super::{Answer, AskToken, Done, Effect, Membership, News, Question, Refused, Way, leaving};
 use crate::safeguard::Safeguard;
 
-/// How often in a minute somebody without a place may show a log: each costs a look at all of it.
+/// The most logs that peers without access may show in a minute. Each costs a pass over the whole
+/// log.
 const SHOWN_PER_MINUTE_MAX: usize = 10;
 
-/// How often in a minute somebody may ask to come in by one invite.
+/// The most requests to join with one invite in a minute.
 const ENTERING_PER_MINUTE_MAX: usize = 10;
 
 const MINUTE_MS: u64 = 60_000;
 
-/// Clocks differ, so an invite is good for so long after its end, in seconds.
+/// The time for which an invite is still accepted after its end, in seconds, because clocks differ.
 const AFTER_END_S: u64 = 10 * 60;
 
 /// Whether an invite whose statement has this `until` admits nobody at the time `at`.
@@ -36,11 +38,11 @@ pub(super) fn has_ended(until: u64, at: UnixMs) -> bool {
 pub(super) struct Admission {
     shown: Lately,
     entering: BTreeMap<[u8; 32], Lately>,
-    /// Who was told the secret of an epoch that this device began.
+    /// For each epoch that this device began, the peers to which it has given the secret.
     told: BTreeMap<EventId, BTreeSet<PeerId>>,
 }
 
-/// Times within the last minute.
+/// The times of the requests within the last minute.
 #[derive(Debug, Default)]
 struct Lately(VecDeque<u64>);
 
@@ -62,7 +64,7 @@ impl Lately {
 impl Membership {
     pub(super) fn asked_by(&mut self, ask: AskToken, peer: PeerId, question: Question, now: Now) {
         if self.ledger.is_stalled() {
-            // Answers would only pile up behind the disk.
+            // Refuse at once, because answers would pile up while the disk takes no writes.
             let answer = Answer::Refuse(GroupRefusal::Busy);
             return self.ledger.push_at_once(Effect::Answer { ask, answer });
         }
@@ -98,8 +100,8 @@ impl Membership {
         }
     }
 
-    /// The secret of a good epoch. Equal logs are not needed: this log has all that the `Epoch`
-    /// knows, and so everybody who was taken out.
+    /// Answers a request for the secret of a valid epoch. The logs need not be compared first: this
+    /// log has every ancestor of the `Epoch`, and so every removal that the epoch excludes.
     fn secret_for(&mut self, peer: PeerId, epoch: EventId) -> Result<Answer, GroupRefusal> {
         if !self.state.has_place(peer) {
             return Err(GroupRefusal::Unknown);
@@ -120,7 +122,8 @@ impl Membership {
         Ok(Answer::Key(secret))
     }
 
-    /// Somebody shows the own log, because this one may not say yet that they belong here.
+    /// Answers a `Show`, with which a peer sends its whole log because ours may not yet say that it
+    /// is a member.
     fn shown_by(
         &mut self,
         peer: PeerId,
@@ -146,9 +149,12 @@ impl Membership {
         Ok(self.log_beyond(&held))
     }
 
-    /// Whether `peer` has a place in `joined`, the union of both logs, by a key that has not left. A
-    /// place that rests on a `Join` that is new here must pass the checks of `Enter`, unless a member has
-    /// built on that `Join`. A caller overlooks the end of some invites.
+    /// Returns whether `peer` has access in `joined`, the union of both logs, through a key that
+    /// has not left.
+    ///
+    /// If that access rests on a `Join` that is new here, the `Join` must pass the checks of
+    /// `Enter`, unless a member has built on it. While this device is calling, it accepts some
+    /// expired invites (see `overlooks_end`).
     fn admits_shown(&self, peer: PeerId, shown: &[VerifiedEvent], joined: &Log, now: Now) -> bool {
         let state = joined.state();
         let departed = leaving::departed(joined);
@@ -176,8 +182,8 @@ impl Membership {
         })
     }
 
-    /// The statements of `joined` on which the owner key, an admin, or a member or device with a place
-    /// here has built.
+    /// The statements of `joined` on which the owner key, an admin, or a member or device with
+    /// access here has built.
     fn endorsed(&self, joined: &Log, state: &State) -> HashSet<EventId> {
         let owner = joined.statements().next().map(|found| found.by().0);
         let admins = state.members.iter().filter(|(_, member)| member.is_admin);
@@ -205,7 +211,8 @@ impl Membership {
         endorsed
     }
 
-    /// Carries out [`Command::Admit`](super::Command::Admit). A device that has a place gets the log again.
+    /// Carries out [`Command::Admit`](super::Command::Admit). A device that has access gets the log
+    /// again.
     pub(super) fn admit(&mut self, event: VerifiedEvent, now: Now) -> Result<Done, Refused> {
         let statement = Statement::read(&event, self.group).map_err(|_| Refused::OtherTopic)?;
         let Act::Join(join) = statement.act() else {
@@ -231,8 +238,8 @@ impl Membership {
         Ok(Done::Statements(self.events_without(&[])))
     }
 
-    /// Lets a newcomer in, if the invite is open. If the `Join` came `from` no peer, it may have waited in a mailbox
-    /// beyond the invite's end.
+    /// Admits a newcomer if the invite is open. If `from` is `None`, the `Join` did not come from a
+    /// peer, and may have waited in a mailbox until after the invite's end.
     fn let_through(
         &mut self,
         from: Option<PeerId>,
@@ -274,7 +281,8 @@ impl Membership {
         if is_taken && self.state.has_place(peer) {
             Ok(())
         } else {
-            // As many came by it as can, or the device came by this `Join` before and was put out.
+            // The invite has admitted as many people as it may, or the device used this `Join`
+            // before and has since been removed.
             Err(GroupRefusal::Used)
         }
     }
@@ -300,7 +308,8 @@ impl Membership {
             Act::Join(join) => join.claim.invite == claim.invite && one.by() != by,
             _ => false,
         });
-        // Admins withdraw a used invite by themselves, so that reason comes first.
+        // Check this first: admins revoke a used invite automatically, and "used" is the better
+        // reason.
         invites.retain(|(_, once, _)| !(is_used && *once));
         if invites.is_empty() {
             return Err(GroupRefusal::Used);

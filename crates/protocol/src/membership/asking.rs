@@ -1,7 +1,7 @@
-//! Questions to others, and what their answers lead to.
+//! Sends questions to other devices, and handles their answers.
 //!
-//! Owns which questions are open. Must never believe an answer by itself: statements are signed, and a
-//! secret is compared with its `Epoch`.
+//! Tracks the open questions. Must never trust an answer as such: statements are signed, and a
+//! secret is checked against its `Epoch`.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +9,7 @@ use kukuri_domain::{EventId, Now, PeerId, roster::InviteKey, wire::GroupRefusal}
 
 use super::{Answer, AskToken, Effect, Membership, Question, Way};
 
-/// What a peer was asked.
+/// The subject of an open question.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum About {
     Log,
@@ -34,7 +34,7 @@ impl Membership {
         self.asked.values().any(|asked| *asked == (peer, about))
     }
 
-    /// The peers that owe an answer to such a question.
+    /// Returns the peers with an open question whose subject `is_meant` accepts.
     pub(super) fn peers_asked(&self, is_meant: impl Fn(About) -> bool) -> BTreeSet<PeerId> {
         let asked = self.asked.values().filter(|(_, about)| is_meant(*about));
         asked.map(|(peer, _)| *peer).collect()
@@ -60,14 +60,16 @@ impl Membership {
                 self.hear(Some(peer), Way::Stream, give);
                 self.give_what_lacks(peer, &held);
                 self.hear_witness(peer, (about == About::Log).then_some(ask), &held, now);
-                // A member who tells this device that it is out answers a `Show` too, and takes nothing.
+                // An answer to `Show` confirms nothing: a member who only tells this device of its
+                // removal answers too, but accepts no statements.
                 match about {
                     About::Log => self.told(peer, ask),
                     _ => self.outbox.hurry(peer, now),
                 }
                 self.compared(peer, now);
                 if about == About::Show && !self.is_in() {
-                    // A ticket that waited for this answer is needed after all.
+                    // This device has lost its access, so an invite that waited for this answer is
+                    // needed after all.
                     self.entering.try_anew(now, &mut self.rng);
                 }
             }
@@ -94,7 +96,8 @@ impl Membership {
         }
     }
 
-    /// A member who does not know this device may not have heard of it yet. So it is shown the log.
+    /// Sends the whole log to a member who refused this device as unknown, because that member may
+    /// not have heard of it yet.
     fn show_if_unknown(&mut self, peer: PeerId, answer: Option<Answer>) {
         let is_unknown = answer == Some(Answer::Refuse(GroupRefusal::Unknown));
         let may = self.is_in() && self.state.has_place(peer) && !self.is_asking(peer, About::Show);

@@ -1,8 +1,8 @@
-//! Answering the calls of other devices (ADR 0061).
+//! Answers the calls of other devices (ADR 0061).
 //!
-//! Owns who is dialled, and the warning of a device that a caller refuses. `Show` gives the whole log away
-//! before the receiver has proved anything. So this must never show it to an endpoint that was put out, nor
-//! for a key that is out or has left.
+//! Decides whom to dial, and warns the user when a caller keeps refusing this device. `Show`
+//! reveals the whole log before the receiver has proved anything. So this must never send it to an
+//! endpoint that was removed, nor in answer to a key that was removed or has left.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,19 +22,21 @@ const REFUSALS: RecordKey<Vec<Refusal>> = records::make_key("membership/refusals
 const MINUTE_MS: u64 = 60_000;
 const DAY_MS: u64 = 24 * 60 * MINUTE_MS;
 
-/// How long a caller is dialled after its call was read. The next reading begins that anew.
+/// The time for which a caller is dialled after its call was read. Reading the call again restarts
+/// it.
 const DIALLED_MS: u64 = 2 * MINUTE_MS;
 
-/// Exchanges that may be under way when another one is begun.
+/// The most comparisons of logs that may be running when another one begins.
 const ASKED_AT_ONCE_MAX: usize = 32;
 
-/// Callers that are remembered, and refusals that are stored. One member key can sign any number of calls.
+/// The most callers that are remembered, and the most refusals that are stored. One member key can
+/// sign any number of calls.
 const CALLERS_MAX: usize = 32;
 
-/// After so many refusals in a row the user is warned.
+/// The number of refusals in a row after which the user is warned.
 const REFUSALS_MAX: u32 = 3;
 
-/// From then on the caller is dialled at most so often.
+/// The least time between two dials of a caller once the user has been warned.
 const REFUSED_PAUSE_MS: u64 = 10 * MINUTE_MS;
 
 /// How long the warning outlasts the last refusal.
@@ -77,7 +79,7 @@ impl Callers {
 }
 
 impl Membership {
-    /// The people whose calling devices do not know this one, and refuse it.
+    /// Returns the people whose calling devices refuse this device as unknown.
     pub fn unknown_to(&self, now: UnixMs) -> BTreeSet<AuthorId> {
         let refusals = self.callers.refusals.iter().filter(|refusal| {
             now.0 < refusal.at.0.saturating_add(WARNED_MS)
@@ -87,7 +89,7 @@ impl Membership {
         refusals.map(|refusal| refusal.person).collect()
     }
 
-    /// Takes a call that a source has found. Anybody who ever had the log can put one there.
+    /// Handles a call that a source has found. Anybody who ever had the log can publish one.
     pub(super) fn called(&mut self, call: Call, now: Now) {
         let peer = call.endpoint;
         let now_ms = now.mono_ms;
@@ -150,7 +152,7 @@ impl Membership {
             }
             busy.insert(peer);
         }
-        // Peers that are due already have their turn when another one has answered.
+        // Peers that are already due need no timer. They are asked when another one has answered.
         let next_ms = self.callers.tries.next_ms_except(&busy);
         next_ms.filter(|at_ms| *at_ms > now.mono_ms)
     }
@@ -200,13 +202,15 @@ impl Membership {
         }
     }
 
-    /// A backup brings the refusals that another device got.
+    /// Clears the stored refusals. After a restore, they are those of the device that made the
+    /// backup.
     pub(super) fn forget_refusals(&mut self) {
         self.callers.refusals.clear();
         self.store_refusals();
     }
 
-    /// The endpoints of all devices that the log names, in or out: those of one person, or everybody's.
+    /// Returns the endpoints of all devices that the log names, including removed ones. With
+    /// `person`, it returns only that person's.
     pub(super) fn endpoints_named(&self, person: Option<AuthorId>) -> BTreeSet<PeerId> {
         let mut keys = BTreeSet::new();
         let mut endpoints = BTreeSet::new();
@@ -225,7 +229,8 @@ impl Membership {
         endpoints
     }
 
-    /// The key that gives the caller a place, or else the owner key or member key that signed its call.
+    /// The key that gives the caller access, or else the owner key or member key that signed its
+    /// call.
     fn voucher(&self, call: &Call) -> Option<SignerKey> {
         let mut places = self.state.places.iter();
         if let Some(place) = places.find(|place| place.endpoint == call.endpoint) {
@@ -247,12 +252,13 @@ impl Membership {
             || !Safeguard::CheckCalls.is_on()
     }
 
-    /// Whether the log names the endpoint, and gives it no place.
+    /// Returns whether the log names the endpoint, but gives it no access.
     fn is_put_out(&self, peer: PeerId) -> bool {
         !self.state.has_place(peer) && self.endpoints_named(None).contains(&peer)
     }
 
-    /// Whose member key this is. The owner key stands for the founder, whom it named admin first.
+    /// Returns the person to whom a key belongs. The owner key stands for the founder, who is the
+    /// first admin that it named.
     fn person_of(&self, key: SignerKey) -> Option<AuthorId> {
         let log = self.log.as_ref()?;
         let namings = log.statements().filter_map(|one| match one.act() {

@@ -1,7 +1,9 @@
-//! This device's call: it asks members whom its log may not name to dial it (ADR 0061).
+//! Publishes this device's call, which asks members to dial it even if its log does not name them
+//! (ADR 0061).
 //!
-//! Owns when it calls, which key signs, and which ended invites it overlooks meanwhile. Must never stop at
-//! the first answer: members who do not know each other would stay in separate groups.
+//! Decides when the device calls, which key signs the call, and which expired invites it accepts
+//! meanwhile. Must never stop at the first answer, or members who do not know each other would stay
+//! in separate groups.
 
 use std::collections::BTreeSet;
 
@@ -18,21 +20,21 @@ use crate::safeguard::Safeguard;
 /// The losses because of which this device calls.
 const CALLS: RecordKey<Record> = records::make_key("membership/calls");
 
-/// When this device last compared logs, to the hour.
+/// The record of when this device last compared logs, accurate to an hour.
 const COMPARED: RecordKey<UnixMs> = records::make_key("membership/compared");
 
 /// How long a device calls after a loss, in milliseconds.
 const CALLS_MS: u64 = 90 * 24 * 60 * 60_000;
 
-/// The time of the last comparison of logs is stored at most so often, in milliseconds.
+/// The least time between two writes of the time of the last comparison, in milliseconds.
 const COMPARISON_STORED_EVERY_MS: u64 = 60 * 60_000;
 
 /// The call of this device.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct OwnCall {
-    /// What members read.
+    /// The call that members read.
     pub call: Call,
-    /// When the latest reason to call came.
+    /// The time of the latest reason to call.
     pub since: UnixMs,
 }
 
@@ -41,9 +43,9 @@ pub(super) struct Calling {
     record: Record,
     /// When this device last compared logs with another one.
     compared_at: Option<UnixMs>,
-    /// The same as it was last handed to the disk.
+    /// The value of `compared_at` that was last written to the disk.
     stored_compared_at: Option<UnixMs>,
-    /// The endpoints that had a place at the last look.
+    /// The endpoints that had access at the last look.
     known: BTreeSet<PeerId>,
     /// The signer and the time of the call that the driver has.
     published: Option<(SignerKey, UnixMs)>,
@@ -51,9 +53,10 @@ pub(super) struct Calling {
 
 #[derive(Debug, Default, Serialize, Deserialize)]
 struct Record {
-    /// The newest last.
+    /// The calling periods, the newest last.
     periods: Vec<Period>,
-    /// No device has compared logs with this one since it came from a backup or by the owner's file.
+    /// Whether no device has compared logs with this one since it was restored from a backup or
+    /// joined by the owner's file.
     is_unanswered: bool,
     /// The peers of the owner's file, until a device has answered.
     file_peers: Vec<PeerId>,
@@ -93,7 +96,7 @@ impl Calling {
         &self.record.file_peers
     }
 
-    /// They are stored when the calls begin.
+    /// Sets the peers of the owner's file. They are stored when the calls begin.
     pub(super) fn set_file_peers(&mut self, peers: Vec<PeerId>) {
         self.record.file_peers = peers;
     }
@@ -123,7 +126,8 @@ impl Membership {
             && (self.calling.has_recent_loss(now) || self.others_places().next().is_some())
     }
 
-    /// Lets the date of a backup stand for the last comparison of logs, if the backup records none.
+    /// Uses the date of a backup as the time of the last comparison of logs, if the backup records
+    /// none.
     pub fn assume_compared_at(&mut self, made_at: UnixMs) {
         self.calling.compared_at.get_or_insert(made_at);
     }
@@ -150,13 +154,13 @@ impl Membership {
         self.ledger.set_record(&CALLS, &self.calling.record);
     }
 
-    /// The same for a device whose log may be far behind.
+    /// Like `begin_calls`, for a device whose log may be far behind.
     pub(super) fn begin_calls_unanswered(&mut self, began: Option<EventId>, now: Now) {
         self.calling.record.is_unanswered = true;
         self.begin_calls(began, self.member_key(), now);
     }
 
-    /// Records that a device with a place has compared logs with this one, whichever of them asked.
+    /// Records that a device with access has compared logs with this one, whichever of them asked.
     pub(super) fn exchanged_logs(&mut self, peer: PeerId, now: Now) {
         self.caller_answered(peer, now);
         if !self.is_in() || !self.state.has_place(peer) {
@@ -185,8 +189,9 @@ impl Membership {
         }
     }
 
-    /// Whether this device takes a new `Join` by `invite` after its end, `until`. Somebody may have joined
-    /// in time while this device was away, and nobody else may be left to vouch for them.
+    /// Returns whether this device accepts a new `Join` with `invite` although the invite expired
+    /// at `until`. Somebody may have joined in time while this device was away, and nobody else may
+    /// be left to vouch for them.
     ///
     /// `shown` is the log of the peer, and `joined` the union of both.
     pub(super) fn overlooks_end(
@@ -202,7 +207,8 @@ impl Membership {
         if !Safeguard::BoundOverlookedInvites.is_on() {
             return true;
         }
-        // Whoever has only the ticket cannot show the `Invite`.
+        // Somebody who has only the invite's text, and never joined, cannot show the `Invite`
+        // statement.
         let Some(event) = shown.iter().find(|event| event.id() == invite) else {
             return false;
         };
@@ -216,8 +222,9 @@ impl Membership {
         })
     }
 
-    /// Tells the driver what to publish, and seeks the devices that this one has just learned of. It needs
-    /// no timer: a device that is in looks at a neighbour every few minutes.
+    /// Tells the driver which call to publish, and seeks the devices that this one has just learned
+    /// of. It needs no timer, because a member's device compares logs with a neighbour every few
+    /// minutes.
     pub(super) fn keep_calling(&mut self, now: Now) {
         // A period that has ended stays in the record, because the clock may be ahead.
         if !self.calling.has_recent_loss(now.unix) && self.claiming.is_none() {
@@ -245,7 +252,7 @@ impl Membership {
         }
     }
 
-    /// Records who has a place now, so that only later ones count as new.
+    /// Records the endpoints that have access now, so that only later ones count as new.
     pub(super) fn remember_places(&mut self) {
         let places = self.state.places.iter();
         self.calling.known = places.map(|place| place.endpoint).collect();
@@ -255,7 +262,8 @@ impl Membership {
         Safeguard::Call.is_on() && self.calling.has_recent_loss(now.unix) && self.is_in()
     }
 
-    /// The owner key, or else the member key from before the loss: absent members know no newer one.
+    /// Returns the key that signs the call: the owner key, or else the member key from before the
+    /// loss. Absent members know no newer key.
     fn call_signer(&self, period: &Period) -> Option<SignerKey> {
         let present = || self.member_key().map(|key| SignerKey(key.0));
         if !Safeguard::SignCallWithOldKey.is_on() {

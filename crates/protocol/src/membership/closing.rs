@@ -1,9 +1,9 @@
-//! Withdrawing invites that are used up.
+//! Revokes invites that are used up.
 //!
-//! Owns when. The inviter's first device does it at once, those of other admins a day later. A
-//! `Revoke` shuts out every newcomer whom it does not know. So this must never write one before the
-//! device has caught up with the others, nor for an invite that has ended: members refuse that by the
-//! clock.
+//! The inviter's first device does so at once, and those of other admins a day later. A `Revoke`
+//! shuts out every newcomer whose `Join` it does not know. So this must never write one before the
+//! device has caught up with the others. Nor must it revoke an expired invite, which members
+//! already refuse by their clocks.
 
 use std::collections::BTreeMap;
 
@@ -18,12 +18,13 @@ use crate::{membership::is_open_invite, safeguard::Safeguard};
 
 const DAY_MS: u64 = 24 * 60 * 60_000;
 
-/// The used invites that are to be withdrawn.
+/// The used invites that are to be revoked.
 #[derive(Debug, Default)]
 pub(super) struct Closing {
-    /// By the monotonic clock, so that none falls due while the device sleeps and its log ages.
+    /// When each is due, by the monotonic clock, so that none falls due while the device sleeps and
+    /// its log becomes outdated.
     due: BTreeMap<EventId, u64>,
-    /// The state is another one since they were looked at.
+    /// Whether the state has changed since the invites were last checked.
     is_stale: bool,
     used_twice: Vec<InviteKey>,
 }
@@ -56,7 +57,7 @@ impl Membership {
         for id in due {
             let is_open = self.is_open(id, now);
             let withdraw = Act::Revoke(Some(id));
-            // Who has written too much to close it leaves that to others.
+            // If this key's quota is used up, leave the revocation to other admins.
             if is_open && self.write_as_member(&withdraw, None, now).is_ok() {
                 self.look_anew();
             }

@@ -1,8 +1,9 @@
 //! An owner's return with a new member key, after a loss or a leave.
 //!
-//! The new key is in at once. The old ones are removed only after a comparison of logs with another
-//! person, because the owner key's `Remove` voids every invite of theirs that it does not know. A log
-//! that names nobody else is no proof that nobody has joined: it may come from an early backup.
+//! The new key is a member at once. The old keys are removed only after a comparison of logs with
+//! another person, because the owner key's `Remove` voids each of their invites that it does not
+//! know. A log that names nobody else does not prove that nobody has joined, since it may come from
+//! an early backup.
 
 use kukuri_domain::{
     EventId, Now,
@@ -17,7 +18,7 @@ use crate::safeguard::Safeguard;
 /// An owner's return that is not finished.
 pub(super) const COMEBACK: RecordKey<Comeback> = records::make_key("membership/comeback");
 
-/// A return whose old member keys are still in.
+/// A return whose old member keys have not been removed yet.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
 pub(super) struct Comeback {
     /// The new key.
@@ -78,7 +79,7 @@ impl Membership {
         });
     }
 
-    /// Takes the user's word that nobody has joined whom the log does not name.
+    /// Finishes the return on the user's assurance that the log names everybody who has joined.
     pub(super) fn return_alone(&mut self, now: Now) -> Result<Done, Refused> {
         if self.owner.is_none() {
             return Err(Refused::NotTheOwner);
@@ -102,7 +103,8 @@ impl Membership {
         }
     }
 
-    /// Removes the old keys, if the time has come. Without the owner key it waits until that is back.
+    /// Removes the old keys once another person has heard of the return, or if there is nobody to
+    /// hear of it. It also waits until the owner key is on this device.
     pub(super) fn finish_comeback(&mut self, now: Now) {
         let Some(Comeback {
             member,

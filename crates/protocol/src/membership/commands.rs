@@ -1,7 +1,7 @@
-//! What the user wants, as statements.
+//! Turns the user's commands into statements.
 //!
-//! Owns who may do what, and what each command writes. What one writes is stored together. Must never
-//! write half of a command: it is checked before the first statement.
+//! Decides who may run each command, and what it writes. A command's statements are stored
+//! together. Must never write half of a command, so each is checked before its first statement.
 
 use kukuri_domain::{
     AuthorId, EventId, Now, PeerId,
@@ -16,7 +16,8 @@ use crate::membership::is_open_invite;
 
 impl Membership {
     pub(super) fn command(&mut self, token: CommandToken, command: Command, now: Now) {
-        // A command that will be refused does not wait.
+        // Some commands first wait for other members' logs. Skip that wait if they will be refused
+        // anyway.
         match command {
             _ if !self.is_in() => self.execute(token, command, now),
             Command::Revoke { invite, since } if self.check_withdrawal(invite, since).is_ok() => {
@@ -63,7 +64,7 @@ impl Membership {
             Command::Rotate if self.is_in() => return self.begin_epoch(Some(token), now),
             Command::AwaitWitnesses(devices) => Ok(self.await_witnesses(devices, now)),
             Command::AwaitEveryDevice(is_on) => Ok(self.await_every_device(is_on, now)),
-            // Keys outlast the membership.
+            // These work for former members too, because the keys outlast the membership.
             Command::CopyMemberKeys => Ok(self.copy_member_keys()),
             Command::TakeMemberKey(member) => self.take_member_key(member),
             Command::CopyOwnerKey if self.owner.is_some() => self.copy_owner_key(now),
@@ -118,7 +119,8 @@ impl Membership {
         })
     }
 
-    /// Whom a newcomer finds: this device, others of this person, members who were here lately, then `rest`.
+    /// Lists the peers through which a newcomer finds the topic: this device, this person's other
+    /// devices, the members seen recently, and then `rest`.
     pub(super) fn whom_to_ask(
         &self,
         rest: impl IntoIterator<Item = PeerId>,
@@ -190,8 +192,8 @@ impl Membership {
         Ok((keys, by_owner))
     }
 
-    /// Old tickets could bring the person back, so all invites are withdrawn first. That includes ended
-    /// ones, which a member with a wrong clock would still accept.
+    /// Removes a person. All invites are revoked first, because an old one could bring the person
+    /// back. That includes expired ones, which a member with a wrong clock would still accept.
     fn remove(
         &mut self,
         person: AuthorId,
@@ -200,7 +202,7 @@ impl Membership {
     ) -> Result<Done, Refused> {
         let (keys, by_owner) = self.plan_removal(person, since)?;
         if self.admin().is_none() && !self.state.open_invites.is_empty() {
-            // The owner key cannot withdraw invites, so its holder becomes an admin.
+            // The owner key cannot revoke invites, so its holder becomes an admin.
             let own = self.member_key().ok_or(Refused::NotTheFirstDevice)?;
             self.write_as_owner(&Act::Admin(own), None, now)?;
             self.look_anew();
@@ -252,7 +254,7 @@ impl Membership {
         }
     }
 
-    /// The person's member keys that are in, also those that have left.
+    /// Returns the person's member keys that have not been removed, including those that have left.
     fn keys_of(&self, person: AuthorId) -> Result<Vec<MemberKey>, Refused> {
         let members = self.state.members.iter();
         let keys = members.filter(|(_, member)| member.people.contains(&person));

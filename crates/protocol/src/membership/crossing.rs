@@ -1,6 +1,8 @@
-//! Two writers of parcels who remove each other, such as a stolen laptop and its owner's desktop.
+//! Handles two writers of parcels who remove each other, such as a stolen laptop and its owner's
+//! desktop.
 //!
-//! No reader can tell which of them is honest. Pure. Must never let the order of their keys decide.
+//! No reader can tell which of them is honest. This module is pure, and must never let the order of
+//! their keys decide.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,14 +11,15 @@ use kukuri_domain::{
     roster::{Act, Log, MemberDevice, State, Statement},
 };
 
-/// What follows for one read from the writers who remove each other.
+/// The result of one read in which writers remove each other.
 #[derive(Debug, Default)]
 pub(super) struct Crossings {
     /// All such writers, whether or not their removals count.
     pub(super) writers: BTreeSet<DeviceId>,
-    /// The removals to hear, and what they build on. A removal that knows the opposite one is not among them.
+    /// The removals to accept, with their ancestors. A removal that builds on the opposite removal
+    /// is left out.
     pub(super) heard: BTreeSet<EventId>,
-    /// The writers whom these remove. Nothing else of theirs is heard.
+    /// The writers whom those removals remove. None of their other statements is accepted.
     pub(super) removed: BTreeSet<DeviceId>,
 }
 
@@ -72,13 +75,15 @@ impl Crossings {
 }
 
 impl Writer<'_> {
-    /// Whether its removals name all access of `other`. Any member can give a device access and end that.
+    /// Returns whether this writer's removals end every grant of access that `other` has. One is
+    /// not enough, because any member can give a device access and then end it.
     fn removes(&self, other: &Self) -> bool {
         let is_ended = |access| self.removals.iter().any(|one| ends(one, access));
         !other.access.is_empty() && other.access.iter().all(is_ended)
     }
 
-    /// Its removals of `other` that count. That of a key which both use takes no side.
+    /// Returns this writer's valid removals of `other`. The removal of a key that both use is left
+    /// out, because it favours neither.
     fn list_takings_of(&self, other: &Self, state: &State) -> BTreeSet<EventId> {
         let hits = |one: &Statement, writer: &Self| writer.access.iter().any(|it| ends(one, it));
         let removals = self.removals.iter();

@@ -1,8 +1,9 @@
-//! Telling a device that it is out.
+//! Tells a device that it has been removed.
 //!
-//! A device that was offline when it lost its place shows its log. It gets the statement that ended
-//! the place, and what that knows. A removed person who meets nobody finds the same in the mailbox.
-//! Must never give a later statement, and never take one in return.
+//! A device that was offline when it lost its access shows its log. In answer, it gets the
+//! statement that ended its access, with that statement's ancestors. A removed person who meets
+//! nobody finds the same in the mailbox. Must never send a later statement, nor accept any in
+//! return.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -15,13 +16,14 @@ use kukuri_domain::{
 use super::{Answer, Membership, SideParcel};
 use crate::safeguard::Safeguard;
 
-/// Peers that are remembered. Fewer can show a log while one exchange lasts.
+/// The most dismissed peers that are remembered. Fewer than this can show a log during one
+/// exchange.
 const DISMISSED_MAX: usize = 32;
 
-/// The newest removals of which the mailbox tells. Each takes a parcel.
+/// The most removals that are announced through the mailbox. Each takes a parcel.
 const MAILED_REMOVALS_MAX: usize = 4;
 
-/// The peers that were told last that they are out.
+/// The peers that were most recently told of their removal.
 #[derive(Debug, Default)]
 pub(super) struct Dismissed(VecDeque<PeerId>);
 
@@ -37,8 +39,8 @@ impl Dismissed {
 }
 
 impl Membership {
-    /// The answer to a `Show` that gives `peer` no place; `None` if there is nothing to tell it.
-    /// `joined` is the union of both logs.
+    /// Builds the answer to a `Show` that gives `peer` no access. Returns `None` if there is
+    /// nothing to tell it. `joined` is the union of both logs.
     pub(super) fn dismiss(
         &mut self,
         peer: PeerId,
@@ -74,7 +76,7 @@ impl Membership {
         let give = lacked
             .filter_map(|id| self.events.get(&id).cloned())
             .collect();
-        // What the peer showed counts as held, so that it gives nothing.
+        // Report the peer's own statements as held, so that it sends nothing back.
         held.extend(history);
         self.dismissed.add(peer);
         let held = held.into_iter().collect();
@@ -104,8 +106,9 @@ impl Membership {
             .collect()
     }
 
-    /// The parcel for the devices of a removed member key. A thief gets none: neither a device that its own person
-    /// has removed, nor the old key of a person who is still in.
+    /// Builds the parcel for the devices of a removed member key. A possible thief gets none:
+    /// neither a device that its own person has removed, nor the old key of a person who is still a
+    /// member.
     fn build_dismissal(&self, log: &Log, removal: EventId, key: MemberKey) -> Option<SideParcel> {
         let history = log.history(removal);
         let known = Vec::from_iter(log.statements().filter(|one| history.contains(&one.id())));
@@ -139,8 +142,9 @@ impl Membership {
         Some(parcel)
     }
 
-    /// The first statement that ended the place that `member` gave `device`. `None` if `known`, the own
-    /// log, has no `Join` of that key: otherwise any withdrawn ticket would fetch the log.
+    /// Returns the first statement that ended the access that `member` gave `device`. Returns
+    /// `None` if `known`, the own log, has no `Join` of that key, because otherwise anybody with a
+    /// revoked invite could fetch the log.
     fn ending(
         &self,
         log: &Log,

@@ -1,8 +1,8 @@
-//! A newcomer asks members to admit it.
+//! Asks members to admit this device as a newcomer.
 //!
-//! Owns the own `Join` until a member has taken it. It is stored in a record, outside the log, so a
-//! refused one never counts. Must never believe a ticket: its topic, and who invites, must stand in the
-//! log that a member gives.
+//! Keeps the own `Join` until a member has accepted it. The `Join` is stored in a record, outside
+//! the log, so a refused one never counts. Must never trust an invite: the log that a member sends
+//! must confirm the invite's topic and its inviter.
 
 use std::collections::BTreeSet;
 
@@ -26,27 +26,28 @@ use crate::safeguard::Safeguard;
 /// The own `Join`s that are not in the log.
 const JOINS: RecordKey<Vec<Record>> = records::make_key("membership/joins");
 
-/// Peers who are asked at once.
+/// The most peers that are asked at once.
 const ASKED_AT_ONCE_MAX: usize = 8;
 
-/// `Join`s that are kept for the case that their tickets are used again.
+/// The most `Join`s that are kept in case their invites are used again.
 const ATTEMPTS_MAX: usize = 8;
 
-/// Peers from a rendezvous point that one wait asks. A further one replaces the oldest.
+/// The most peers from a rendezvous point that one wait asks. A further one replaces the oldest.
 const LISTED_MAX: usize = 256;
 
-/// How long a device that is in shows the refusal of a ticket, or the wait for an answer, as its standing,
-/// in milliseconds.
+/// The time, in milliseconds, for which a device that is already a member shows an invite's
+/// refusal, or the wait for an answer, as its standing.
 const REFUSAL_SHOWN_MS: u64 = 30_000;
 
 /// The own `Join`s that are not in the log.
 #[derive(Debug, Default)]
 pub(super) struct Entering {
-    /// The newest last.
+    /// The attempts, the newest last.
     attempts: Vec<Attempt>,
     /// Present while the newest attempt has no outcome.
     wait: Option<Wait>,
-    /// A refusal that this device got while it was in, and until when it is shown. It is not stored.
+    /// A refusal that this device got while it was a member, and the time until which it is shown.
+    /// It is not stored.
     brief_refusal: Option<(Standing, u64)>,
 }
 
@@ -75,7 +76,7 @@ struct Record {
     join: SignedEvent,
     ticket: Option<TicketClaims>,
     outcome: Option<Standing>,
-    /// Whether it waits and is not shown.
+    /// Whether the attempt is still waiting, but no longer shown to the user.
     #[serde(default)]
     is_hidden: bool,
 }
@@ -83,27 +84,29 @@ struct Record {
 #[derive(Debug)]
 struct Wait {
     peers: Tries,
-    /// Those of them that only a rendezvous point named, the oldest first.
+    /// The peers that only a rendezvous point has named, the oldest first.
     listed: Vec<PeerId>,
     listed_refusal: Option<Standing>,
-    /// Those that answered when they were asked last, and those that did not.
+    /// The peers that answered their last question. `silent` has those that did not.
     answering: BTreeSet<PeerId>,
     silent: BTreeSet<PeerId>,
-    /// A member refused the log of this device, which believes that it is in.
+    /// Whether a member has refused the log of this device, which believes that it has access.
     is_doubted: bool,
-    /// The log gave this device a place and knew the invite before the wait, and no member has confirmed
-    /// that. A device that left without a member key has not seen the `RemoveDevice` that followed.
+    /// Whether the log gave this device access and knew the invite before the wait began, and no
+    /// member has confirmed that yet. A device that left without a member key has not seen the
+    /// `RemoveDevice` that followed.
     may_be_stale: bool,
     shown: Shown,
 }
 
-/// Whether a wait is this device's standing. Perhaps nobody who knows the invite will ever answer.
+/// Whether the user sees the wait as this device's standing. It may have to be hidden, because
+/// nobody who knows the invite may ever answer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Shown {
     Yes,
-    /// A member has confirmed that this device is in.
+    /// Shown until this time, because a member has confirmed that this device has access.
     UntilMs(u64),
-    /// The ticket waits on, in case this device learns that it is out.
+    /// Hidden. The invite keeps waiting, in case this device learns that it was removed.
     No,
 }
 
@@ -163,7 +166,8 @@ impl Wait {
     }
 }
 
-/// Who made the ticket by which a device with these records waits to be let in, by the ticket's word.
+/// Returns the inviter that the invite claims, if a device with these records is waiting to be
+/// admitted.
 pub fn awaited_inviter(stored: &Records) -> Option<AuthorId> {
     let last = records::read(stored, &JOINS)?.pop()?;
     Some(last.ticket.filter(|_| last.outcome.is_none())?.inviter)
@@ -214,7 +218,7 @@ impl Entering {
         }
     }
 
-    /// Why the last ticket did not let this device in.
+    /// Returns the reason why the last invite did not admit this device.
     pub(super) fn refusal(&self) -> Option<Standing> {
         let outcome = self.attempts.last()?.outcome;
         let brief = self.brief_refusal.map(|(refusal, _)| refusal);
@@ -228,7 +232,8 @@ impl Entering {
         }
     }
 
-    /// Records how a peer answered a `Show`. If this device is out, it may get the `Join` next.
+    /// Records a peer's answer to a `Show`. If this device turns out to have no access, the peer
+    /// may be sent the `Join` next.
     pub(super) fn shown(&mut self, peer: PeerId, answer: Option<&Answer>) {
         if let Some(wait) = self.wait.as_mut().filter(|wait| wait.peers.contains(peer)) {
             wait.record_answer(peer, answer.is_some());
@@ -236,7 +241,7 @@ impl Entering {
         }
     }
 
-    /// Records that the log is no older than the wait.
+    /// Records that a member has confirmed the log since the wait began.
     pub(super) fn trust_log(&mut self) {
         if let Some(wait) = &mut self.wait {
             wait.may_be_stale = false;
@@ -249,8 +254,9 @@ impl Entering {
 }
 
 impl Membership {
-    /// What peers answer while this device waits to be let in; `None` if none does. A refusal is that of
-    /// a peer from the rendezvous point. It ends no wait, because anybody may be listed.
+    /// Returns what peers answer while this device waits to be admitted, or `None` if none answers.
+    /// A refusal here comes from a peer at the rendezvous point. It does not end the wait, because
+    /// anybody may be listed there.
     pub fn put_off_as(&self) -> Option<Standing> {
         let wait = self.entering.wait.as_ref()?;
         let is_answered = !wait.answering.is_empty();
@@ -348,7 +354,7 @@ impl Membership {
         self.end_wait(Standing::Out);
     }
 
-    /// Forgets all tickets, because this device is in.
+    /// Forgets all invites, because this device is a member now.
     pub(super) fn end_attempts(&mut self) {
         if !self.entering.attempts.is_empty() {
             self.entering = Entering::default();
@@ -425,11 +431,13 @@ impl Membership {
         let join = attempt.join.clone();
         let known = attempt.peers().filter(|peer| self.state.has_place(*peer));
         let known: BTreeSet<PeerId> = known.collect();
-        // A dial that fails takes ten seconds. It must not use up the short pauses meanwhile.
+        // Skip the peers with an open question. A failing dial takes ten seconds, and must not use
+        // up the short pauses meanwhile.
         let mut busy = self.peers_asked(|about| matches!(about, About::Enter(_) | About::Show));
         let wait = self.entering.wait.as_mut()?;
-        // A device that believes it is in compares logs first, so that it does not use up the ticket.
-        // Peers that its log does not name never see the log, and get the `Join` if the others are silent.
+        // A device that believes it has access compares logs first, so that it does not use up the
+        // invite. Peers that its log does not name never see the log. They get the `Join` if the
+        // others are silent.
         let is_checking = is_in && !wait.is_doubted;
         if is_checking && !known.is_subset(&wait.silent) {
             busy.extend(wait.peers.all().filter(|peer| !known.contains(peer)));
@@ -445,7 +453,7 @@ impl Membership {
                 self.ask(peer, About::Enter(invite), Question::Enter(join.clone()))
             }
         }
-        // Peers that are due already have their turn when another one has answered.
+        // Peers that are already due need no timer. They are asked when another one has answered.
         next_ms.filter(|at_ms| *at_ms > now.mono_ms)
     }
 
@@ -472,7 +480,8 @@ impl Membership {
             Some(Answer::Refuse(reason)) => (Standing::refused(reason), News::NotLetIn(reason)),
             Some(Answer::Key(_)) | None => return,
         };
-        // After some refusals another member may know more, or have time. The invite to a talk is renewed.
+        // Keep waiting after some refusals, because another member may know more or be less busy.
+        // An expired invite to a direct message will be renewed.
         let ticket = self
             .entering
             .waiting()
@@ -514,8 +523,8 @@ impl Membership {
         Ok(Done::Stored)
     }
 
-    /// Takes the log of a member who has taken the `Join` by `invite`. Only one that came from a `peer` is a
-    /// comparison.
+    /// Merges the log of a member who has accepted the `Join` with `invite`. This counts as a
+    /// comparison of logs only if the log came from a `peer`.
     fn let_in(
         &mut self,
         peer: Option<PeerId>,
@@ -528,7 +537,7 @@ impl Membership {
         let Some(attempt) = attempt.filter(|_| !self.has_left) else {
             return Ok(());
         };
-        // Nobody sends back what came from here.
+        // Add the own `Join`, which the member does not send back.
         if give.iter().all(|event| event.id() != attempt.join.id()) {
             give.push(attempt.join.clone());
         }
@@ -538,7 +547,7 @@ impl Membership {
         let found = statements.iter().find(|one| one.id().0 == self.group.0);
         let trial = self.log.clone().or_else(|| Log::new(found?.clone()));
         let Some(mut trial) = trial else {
-            // It may have an empty log itself; others have not.
+            // The answer has no `Found`. That peer's log may be empty, so wait for another.
             return Ok(());
         };
         trial.add_all(statements);
@@ -548,7 +557,7 @@ impl Membership {
         }
         self.begin_log(&give);
         self.hear(peer, Way::Stream, give);
-        // All of it is known where it came from.
+        // Broadcast nothing, because the members already have these statements.
         self.fresh.clear();
         if self.is_in() {
             self.end_attempts();
@@ -591,7 +600,7 @@ impl Membership {
 /// The log contradicts the ticket.
 struct FalseTicket;
 
-/// Whether the topic has the name that the ticket says, and the person who it says invites did so.
+/// Returns whether the log confirms the invite's claims: the topic's name, and who made the invite.
 fn is_true(claims: &TicketClaims, invite: InviteKey, log: &Log) -> bool {
     let mut has_name = false;
     let mut inviters_keys = BTreeSet::new();

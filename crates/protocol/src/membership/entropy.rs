@@ -1,7 +1,7 @@
-//! Randomness for secrets, as it comes from the operating system.
+//! Derives secrets from the operating system's randomness.
 //!
-//! Owns the bytes that are left. Each secret is made of them by a one-way function, and new bytes are
-//! asked for after each use. Must never give the same secret twice.
+//! Each secret is derived from the current bytes with a one-way function, and fresh bytes are
+//! requested after each use. Must never return the same secret twice.
 
 use kukuri_domain::roster::{InviteSecret, MemberSecret, OwnerSecret};
 use kukuri_ports::SecretBytes;
@@ -25,14 +25,14 @@ impl Entropy {
         }
     }
 
-    /// Adds fresh bytes to what is left.
+    /// Mixes fresh bytes into the current ones.
     pub(super) fn add(&mut self, random: &SecretBytes) {
         let both = [*self.bytes.expose(), *random.expose()];
         let both = Zeroizing::new(both.concat());
         self.bytes = SecretBytes::new(blake3::derive_key(REST, &both));
     }
 
-    /// Whether some were used since this was asked last.
+    /// Returns whether a secret was drawn since the last call.
     pub(super) fn is_used(&mut self) -> bool {
         std::mem::take(&mut self.is_used)
     }
@@ -56,7 +56,7 @@ impl Entropy {
         self.key(InviteSecret::new)
     }
 
-    /// One number in 2^128 is no key, and is drawn again.
+    /// Draws until the bytes are a valid key. One draw in 2^128 is not.
     fn key<T>(&mut self, make: impl Fn([u8; 32]) -> Option<T>) -> T {
         loop {
             if let Some(key) = make(self.draw()) {

@@ -1,7 +1,7 @@
-//! Beginning an epoch.
+//! Begins a new epoch.
 //!
-//! Owns the secret until the device has signed the `Epoch`. Both are stored together. Must never begin
-//! two at once.
+//! Holds the new secret until the device has signed the `Epoch`, and then stores both together.
+//! Must never begin two epochs at once.
 
 use kukuri_domain::{
     Now, VerifiedEvent,
@@ -17,12 +17,13 @@ pub(super) struct Beginning {
     secret: EpochSecret,
     /// The commands that wait for it.
     tokens: Vec<CommandToken>,
-    /// Another one is wanted, which knows what came since, and these wait for it.
+    /// The commands that wait for a further epoch, which must build on the statements that have
+    /// arrived since. `None` if no further epoch is needed.
     next: Option<Vec<CommandToken>>,
 }
 
 impl Membership {
-    /// Begins an epoch that knows everything that this device has, for the commands that wait for it.
+    /// Begins an epoch that builds on the whole log. The commands in `tokens` finish with it.
     pub(super) fn begin_epoch(&mut self, tokens: impl IntoIterator<Item = CommandToken>, now: Now) {
         if let Some(beginning) = &mut self.beginning {
             beginning.next.get_or_insert_default().extend(tokens);

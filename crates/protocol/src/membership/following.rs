@@ -1,7 +1,7 @@
-//! The epochs in use: where this device sends, where it listens, and which it leaves.
+//! Chooses the epochs in which this device sends and listens, and those that it leaves.
 //!
-//! Owns when it changes from one to another. Must never send anything but statements where somebody
-//! listens who was taken out.
+//! Decides when it switches from one to another. Must never send anything but statements in an
+//! epoch whose secret a removed member has.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -16,33 +16,36 @@ use kukuri_ports::GroupSecretName;
 
 use super::{Effect, Followed, Membership};
 
-/// Of the good epochs whose secrets it has, a device listens in so many.
+/// The most valid epochs in which a device listens, among those whose secrets it has.
 pub(super) const LISTENED_MAX: usize = 3;
 
-/// A good epoch that is no longer among them is left after this time, in milliseconds.
+/// The time after which a device leaves a valid epoch that is no longer among those, in
+/// milliseconds.
 const LEFT_AFTER_MS: u64 = 10 * 60_000;
 
-/// One from which somebody was taken out carries statements for so long, so that all hear of it.
+/// The time for which an epoch still carries statements after somebody was removed from it, so that
+/// all members hear of the removal.
 const OVER_AFTER_MS: u64 = 10_000;
 
-/// Epochs that come within this time are followed as one.
+/// The time for which a device waits before it switches, so that epochs that arrive together cause
+/// one switch.
 const GATHERED_MS: u64 = 2_000;
 
-/// While the epoch in use is good, a better one is used at most so often. Otherwise somebody could
-/// keep the topic busy with new ones.
+/// The least time between two switches while the epoch in use is still valid. Otherwise a member
+/// could keep the topic busy with new epochs.
 ///
-/// A change to an own epoch does not count. A device that was away for long begins one before it meets
-/// anybody, and would stay there alone although it has the members' secret.
+/// A switch to an own epoch does not count. A device that was away for long begins one before it
+/// meets anybody, and would stay there alone although it has the members' secret.
 const CHANGED_EVERY_MS: u64 = 60_000;
 
-/// What this device follows.
+/// The epochs that this device follows.
 #[derive(Debug, Default)]
 pub(super) struct Following {
     used: BTreeMap<EventId, Used>,
     sends_in: Option<EventId>,
-    /// When it last changed from a good one to a better one that another device began.
+    /// When the device last switched from a valid epoch to a better one that another device began.
     changed_at_ms: Option<u64>,
-    /// Since when there is a better one to send in.
+    /// The time since which a better epoch has been available for sending.
     better_since_ms: Option<u64>,
     told: (Vec<Followed>, Option<EventId>),
 }
@@ -117,7 +120,7 @@ impl Membership {
         }
     }
 
-    /// Leaves the epochs whose time has come, and deletes the secrets that are good for nothing.
+    /// Leaves the epochs whose time is up, and deletes the secrets that are no longer needed.
     fn leave(&mut self, usable: &[GoodEpoch], now: Now) {
         let used = &mut self.following.used;
         used.retain(|_, used| used.leave_at_ms.is_none_or(|at| at > now.mono_ms));
@@ -130,7 +133,8 @@ impl Membership {
         }
     }
 
-    /// Where to send: in the first epoch, but without changing too often.
+    /// Chooses the epoch to send in. That is the best one, unless the device would switch too
+    /// often.
     fn choose(&mut self, usable: &[GoodEpoch], now: Now) -> Option<EventId> {
         let current = self.following.sends_in;
         let best = usable.first().map(|epoch| epoch.id);
@@ -156,7 +160,7 @@ impl Membership {
         let gathered_ms = better_since_ms + GATHERED_MS;
         let changed_at_ms = self.following.changed_at_ms;
         match self.following.sends_in {
-            // Nothing was sent yet, so nobody waits in another one.
+            // Nothing has been sent yet, so there is no reason to delay.
             None => 0,
             Some(current) if usable.iter().any(|epoch| epoch.id == current) => {
                 gathered_ms.max(changed_at_ms.map_or(0, |at| at + CHANGED_EVERY_MS))

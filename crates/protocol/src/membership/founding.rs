@@ -27,7 +27,7 @@ pub(super) struct Claiming {
     claimant: Claimant,
 }
 
-/// Who enters, and the command that waits for it.
+/// The role in which this device joins, and the command that waits for it.
 #[derive(Debug)]
 pub(super) enum Claimant {
     Founder,
@@ -36,7 +36,7 @@ pub(super) enum Claimant {
     Owner(CommandToken),
     /// An owner who replaces their old member keys.
     ReturningOwner(CommandToken),
-    /// A member who asks an admin to replace this key.
+    /// A member whose key was stolen, and who asks an admin to replace this key.
     Robbed(CommandToken, MemberKey),
 }
 
@@ -47,10 +47,11 @@ impl Claiming {
 }
 
 impl Membership {
-    /// Founds a topic. It is there once [`Effect::Store`] is done; until then nothing was told to
-    /// anybody. `random` is from the operating system. `None` if the name makes too large an event.
+    /// Founds a topic. The topic exists once [`Effect::Store`] has succeeded, and nobody hears of
+    /// it before. `random` comes from the operating system. Returns `None` if the name makes the
+    /// event too large.
     pub fn found(me: Me, name: &TopicName, random: &SecretBytes, now: Now) -> Option<Self> {
-        // The group is the id of the `Found`, so the owner key comes first.
+        // The group id is the id of the `Found`, which the owner key signs, so make that key first.
         let mut before = Self::new(me, GroupId::default(), random);
         let owner = before.entropy.owner();
         let found = owner.sign(Statement::found(name, now.unix)).ok()?;
@@ -61,7 +62,8 @@ impl Membership {
         this.ledger.add(&found);
         this.events.insert(found.id(), found);
         this.owner = Some(owner);
-        // The founder needs no invite. Nobody can come by this one: its key is thrown away.
+        // A `Join` must name an invite. Nobody else can use this one, because its key is thrown
+        // away.
         let invite = this.entropy.invite();
         this.claim(invite, Claimant::Founder);
         Some(this)
@@ -107,7 +109,7 @@ impl Membership {
                 | Claimant::Owner(token)
                 | Claimant::ReturningOwner(token) => self.done(Some(token), Err(Refused::Unsigned)),
                 Claimant::Founder => {
-                    // Nothing of it is stored, and nobody was told.
+                    // Nothing has been stored or sent yet, so the topic can simply be dropped.
                     self.log = None;
                     self.ledger = Ledger::new(self.group);
                     self.ledger.push(Effect::Tell(News::NotFounded));
@@ -168,7 +170,7 @@ impl Membership {
             return Err(Refused::NotTheOwner);
         }
         self.ledger.add(&join);
-        // It waits in the log for the owner's word, which comes with the `Admin`.
+        // The `Join` waits in the log until the owner key's `Admin` vouches for it.
         let id = join.id();
         if let (Ok(statement), Some(log)) = (Statement::read(&join, self.group), &mut self.log) {
             log.add(statement);

@@ -1,7 +1,7 @@
-//! Statements of others on their way into the log.
+//! Adds other devices' statements to the log.
 //!
-//! Owns which are read, which are stored, and which are told on. Must never take what is no statement
-//! of this topic, and never asks twice for the same in one breath.
+//! Decides which of them are parsed, stored and forwarded. Must never accept an event that is not a
+//! statement of this topic, nor ask a peer the same question while it is open.
 
 use std::collections::BTreeSet;
 
@@ -35,7 +35,7 @@ impl Membership {
         Some(())
     }
 
-    /// Takes statements. `from` delivered them.
+    /// Adds statements to the log. `from` is the peer that delivered them.
     pub(super) fn hear(&mut self, from: Option<PeerId>, way: Way, events: Vec<VerifiedEvent>) {
         let Some(log) = &mut self.log else {
             return;
@@ -74,8 +74,8 @@ impl Membership {
         self.look_anew();
     }
 
-    /// Stores the statements of others among those that have just entered the log, and returns them. An own
-    /// statement, too, may let in others that waited for it.
+    /// Stores other devices' statements among those that have just entered the log, and returns
+    /// them. An own statement may also release others that waited for it.
     pub(super) fn store_entered(&mut self, entered: &[EventId]) -> Vec<VerifiedEvent> {
         let events = entered.iter().filter_map(|id| self.early.remove(id));
         let events: Vec<VerifiedEvent> = events.collect();
@@ -96,7 +96,8 @@ impl Membership {
         })
     }
 
-    /// Compares logs with who delivered a statement, if that builds on others that are not here.
+    /// Compares logs with the peer that delivered a statement, if some of its ancestors are
+    /// missing.
     fn ask_for_missing(&mut self, from: PeerId) {
         let is_missing = self
             .log
@@ -107,7 +108,7 @@ impl Membership {
         }
     }
 
-    /// Asks a peer for what its log has beyond ours.
+    /// Asks a peer for the statements that our log lacks.
     pub(super) fn compare_with(&mut self, peer: PeerId) {
         if let Some(log) = &self.log
             && !self.is_asking(peer, About::Log)
@@ -125,7 +126,7 @@ impl Membership {
         }
     }
 
-    /// The events of the log without these, parents first.
+    /// Returns the events of the log that are not in `held`, parents first.
     pub(super) fn events_without(&self, held: &[EventId]) -> Vec<VerifiedEvent> {
         let held: std::collections::HashSet<&EventId> = held.iter().collect();
         let statements = self.log.iter().flat_map(|log| log.statements());
@@ -138,8 +139,9 @@ impl Membership {
     }
 }
 
-/// Those of the new statements that follow a removal among them, and that the members of the old epoch do not
-/// need to leave it. The removed device may still be a neighbour there. `entered` has parents first.
+/// Returns the new statements that must not be broadcast: those that follow a removal among them,
+/// and that members do not need in order to leave the old epoch. The removed device may still be a
+/// neighbour there. `entered` has parents first.
 fn after_removal(log: &Log, entered: &[EventId]) -> BTreeSet<EventId> {
     let mut later = BTreeSet::new();
     let mut needed = BTreeSet::new();

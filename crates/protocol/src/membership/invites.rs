@@ -1,4 +1,4 @@
-//! Which invites still let somebody in.
+//! Decides which invites still admit somebody.
 
 use kukuri_domain::{
     UnixMs,
@@ -10,7 +10,7 @@ pub fn end_of(until: u64) -> Option<UnixMs> {
     (until != 0).then(|| UnixMs(until.saturating_mul(1_000)))
 }
 
-/// Whether `statement` is an invite that counts, is not withdrawn, and has not ended by `now`.
+/// Whether `statement` is an invite that counts, is not revoked, and has not ended by `now`.
 pub fn is_open_invite(statement: &Statement, state: &State, now: UnixMs) -> bool {
     let Act::Invite { until, .. } = statement.act() else {
         return false;

@@ -1,10 +1,11 @@
-//! What a membership is told and what it wants done.
+//! The inputs and effects of a membership.
 //!
-//! Owns the vocabulary between a membership and its driver (the engine, a simulator). Must
-//! never hold a decision.
+//! Defines the vocabulary between a membership and its driver, which is the engine or a simulator.
+//! Must never hold a decision.
 //!
-//! The driver owes an outcome for every [`Effect::Store`], [`Effect::Ask`], [`Effect::SignClaim`],
-//! [`Effect::SignEpoch`] and [`Effect::Draw`]: exactly one input each, in any order, also on failure.
+//! The driver must report exactly one outcome for every [`Effect::Store`], [`Effect::Ask`],
+//! [`Effect::SignClaim`], [`Effect::SignEpoch`] and [`Effect::Draw`], in any order, even on
+//! failure.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -30,118 +31,122 @@ pub type CommandToken = u64;
 /// Identifies a question until its answer is known: one of ours, or one of a peer.
 pub type AskToken = u64;
 
-/// Who acts here.
+/// The identity of this device.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Me {
-    /// Whose posts these are.
+    /// The user's account.
     pub person: AuthorId,
     /// The key that begins epochs.
     pub device: DeviceId,
-    /// Where this device is.
+    /// This device's endpoint.
     pub endpoint: PeerId,
 }
 
-/// What the user wants.
+/// A command of the user.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Command {
-    /// To invite somebody. Answered by [`Done::Invited`].
+    /// Invite somebody. Answered by [`Done::Invited`].
     Invite {
-        /// One person only.
+        /// Whether the invite admits only one person.
         once: bool,
         /// When it ends, in seconds since the Unix epoch; 0 means never.
         until: u64,
     },
-    /// To close one invite, or all.
+    /// Revoke one invite, or all.
     Revoke {
-        /// Which.
+        /// The invite, or `None` for all.
         invite: Option<EventId>,
-        /// Shut out who came by it after this statement, too.
+        /// Also shut out the people who joined with it after this statement.
         since: Option<EventId>,
     },
-    /// To join by a ticket. The same ticket again reuses the `Join`. A device that is in uses a ticket
-    /// only if it turns out to be out.
+    /// Join with an invite. Accepting the same invite again reuses the `Join`. A device that is
+    /// already a member uses the invite only if it turns out to have been removed.
     Accept(Ticket),
-    /// To remove a person.
+    /// Remove a person.
     Remove {
-        /// Whom.
+        /// The person.
         person: AuthorId,
         /// Undo what they did as an admin after this statement.
         since: Option<EventId>,
     },
-    /// To name an admin.
+    /// Make a person an admin.
     NameAdmin(AuthorId),
-    /// To bring a further device of the own person.
+    /// Give access to another device of this person.
     AddDevice {
         /// Its key.
         device: DeviceId,
         /// Its endpoint.
         endpoint: PeerId,
     },
-    /// To put out one of the own devices, with every member key here that gives it a place.
+    /// Remove one of the own devices, using every member key here that gives it access.
     RemoveDevice(DeviceId),
-    /// To write a `RemoveDevice` for a lost device that has no place by the signing key. It ends no place, and
-    /// only tells the person's other devices.
+    /// Write a `RemoveDevice` for a lost device that has no access through the signing key. It ends
+    /// no access, and only informs the person's other devices.
     ReportLoss(DeviceId),
-    /// To find out which other people have heard that these devices of this person are lost.
+    /// Find out which other people have heard that these devices of this person are lost.
     AwaitWitnesses(BTreeSet<DeviceId>),
-    /// To begin (`true`) or stop asking every device that is in whether it has all takings and revocations.
+    /// Start (`true`) or stop asking every member's device whether it has all removals and
+    /// revocations.
     AwaitEveryDevice(bool),
-    /// To have the owner key, for a file. Answered by [`Done::OwnerKey`].
+    /// Copy the owner key, for a file. Answered by [`Done::OwnerKey`].
     CopyOwnerKey,
-    /// To delete the owner key here, after it was kept elsewhere.
+    /// Delete the owner key from this device, after it has been saved elsewhere.
     ForgetOwnerKey,
-    /// To have the owner key here again, or here as well. A device that is not in enters by it.
+    /// Store the owner key on this device. A device that is not a member joins with it.
     TakeOwnerKey(Box<OwnerKey>),
-    /// To join with a new member key, by the owner key on this device. Once another person has compared
-    /// logs, it withdraws all invites and removes this person's other member keys.
+    /// Join with a new member key, using the owner key on this device. Once another person has
+    /// compared logs, this revokes all invites and removes this person's other member keys.
     Return,
-    /// To finish a return that waits although the log names no other person: the user says that nobody
-    /// has joined.
+    /// Finish a return that is waiting although the log names no other person. The user confirms
+    /// that nobody has joined.
     ReturnAlone,
-    /// To make a new member key, and the request for it that [`key_request`](super::Membership::key_request)
-    /// returns.
+    /// Make a new member key, and the request for it that
+    /// [`key_request`](super::Membership::key_request) returns.
     RequestKey {
-        /// A request that waits is kept, unless it is older than this.
+        /// A pending request is kept, unless it is older than this.
         since: UnixMs,
     },
-    /// To let in the key of another person's request, withdraw all invites, and remove their other keys.
+    /// Admit the key of another person's request, revoke all invites, and remove that person's
+    /// other keys.
     ConfirmKey(Box<KeyRequest>),
-    /// To have the member key with which this device signs. Answered by [`Done::MemberKey`].
+    /// Copy the member key with which this device signs. Answered by [`Done::MemberKey`].
     CopyMemberKey,
-    /// To have all member keys here whose `Join` is in the log. Answered by [`Done::MemberKeys`].
+    /// Copy all member keys here whose `Join` is in the log. Answered by [`Done::MemberKeys`].
     CopyMemberKeys,
-    /// To keep a member key of this person here as well.
+    /// Store another member key of this person on this device.
     TakeMemberKey(MemberSecret),
-    /// To merge the log that a paired device gave. If it gives this device a place, the device is in,
-    /// also after leaving.
+    /// Merge the log from a paired device. If it gives this device access, the device is a member
+    /// again, even after leaving.
     TakeLog(Vec<VerifiedEvent>),
-    /// To take what parcels have brought, which is no comparison of logs. Answered by [`Done::Members`].
+    /// Merge the statements and secrets from parcels. This does not count as a comparison of logs.
+    /// Answered by [`Done::Members`].
     TakeMail {
         /// The statements in the parcels of each device.
         statements: BTreeMap<DeviceId, Vec<VerifiedEvent>>,
         /// Epochs with their secrets.
         secrets: Vec<(EventId, EpochSecret)>,
     },
-    /// To count the statements that the parcels of each device name as stored by that device.
+    /// Record that each device has stored the statements that its parcels name.
     ConfirmByMail(BTreeMap<DeviceId, BTreeSet<EventId>>),
-    /// To have the `Join` with which this device waits. Answered by
-    /// [`Done::Statements`].
+    /// Copy the `Join` with which this device is waiting. Answered by [`Done::Statements`].
     CopyJoin,
-    /// To let in the other person of a talk by a `Join` that came through another topic, although its invite may have
-    /// ended. The caller has checked whose it is. Answered by [`Done::Statements`] with the log.
+    /// Admit the other person of a direct message with a `Join` that came through another topic,
+    /// even if its invite has expired. The caller has checked whose it is. Answered by
+    /// [`Done::Statements`] with the log.
     Admit(VerifiedEvent),
-    /// To take that log, which is no comparison of logs.
+    /// Merge the log that `Admit` returned on the other side. This does not count as a comparison
+    /// of logs.
     TakeAdmission(Vec<VerifiedEvent>),
-    /// To begin a new epoch.
+    /// Begin a new epoch.
     Rotate,
-    /// To leave the topic with all own devices. A device that is not in leaves only for itself.
+    /// Leave the topic with all own devices. A device that is not a member leaves only for itself.
     Leave,
 }
 
-/// What became of a command.
+/// The result of a command.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Done {
-    /// It is stored, and others are told.
+    /// The change is stored, and is being sent to the others.
     Stored,
     /// The ticket. The driver adds the addresses of its peers.
     Invited(Ticket),
@@ -153,7 +158,7 @@ pub enum Done {
     MemberKeys(Vec<MemberSecret>),
     /// Statements, parents first. All of them are stored.
     Statements(Vec<VerifiedEvent>),
-    /// What the mailbox needs of the log. All of it is stored.
+    /// The part of the log that the mailbox needs. All of it is stored.
     Members(Box<Members>),
 }
 
@@ -169,13 +174,13 @@ pub enum Refused {
     /// Only admins can do this.
     #[error("only an admin can do this")]
     NotAnAdmin,
-    /// Only who has the owner key can do this.
+    /// Only the holder of the owner key can do this.
     #[error("this needs the topic's owner key")]
     NotTheOwner,
     /// This device has no member key that can do it.
     #[error("only the first device of a member can do this")]
     NotTheFirstDevice,
-    /// Nobody of this name is in.
+    /// The person is not a member.
     #[error("this person is not in the topic")]
     NoSuchPerson,
     /// The statement or device is not there.
@@ -187,7 +192,7 @@ pub enum Refused {
     /// This device has begun as many epochs as one may.
     #[error("this device has changed the secret as often as one may")]
     NoEpochsLeft,
-    /// The user is in already, or about to be.
+    /// The user is already a member, or is about to become one.
     #[error("you are in this topic already")]
     AlreadyIn,
     /// The ticket or the owner key is for another topic.
@@ -198,36 +203,37 @@ pub enum Refused {
     Unsigned,
 }
 
-/// What a device asks another one over `/kukuri/group/1`.
+/// A question from one device to another over `/kukuri/group/1`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Question {
-    /// To compare logs. These statements need not be sent.
+    /// Asks to compare logs. The asker already holds these statements.
     Log(Vec<EventId>),
-    /// The same, with the whole log of the asker, because the asked may not know that it belongs.
+    /// Asks to compare logs, and includes the asker's whole log, because the other device may not
+    /// know yet that the asker is a member.
     Show(Vec<VerifiedEvent>),
-    /// To be let in by this `Join`.
+    /// Asks to be admitted with this `Join`.
     Enter(VerifiedEvent),
-    /// The secret of this epoch.
+    /// Asks for the secret of this epoch.
     Key(EventId),
 }
 
-/// What a device answers.
+/// The answer to a question.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Answer {
-    /// To `Log`, `Show` and `Enter`.
+    /// The answer to `Log`, `Show` and `Enter`.
     Log {
-        /// What the asker lacks, parents first.
+        /// The statements that the asker lacks, parents first.
         give: Vec<VerifiedEvent>,
-        /// What this device holds, so that the asker can give the rest.
+        /// The statements that this device holds, so that the asker can send the rest.
         held: Vec<EventId>,
     },
-    /// To `Key`.
+    /// The answer to `Key`.
     Key(EpochSecret),
-    /// Nothing. A stranger is told so a second after the last frame, whatever the reason.
+    /// A refusal. A stranger receives it a second after the last frame, whatever the reason.
     Refuse(GroupRefusal),
 }
 
-/// How statements came.
+/// The way by which statements arrived.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Way {
     /// By gossip, which brings them to all members of the epoch.
@@ -236,16 +242,16 @@ pub enum Way {
     Stream,
 }
 
-/// What a membership is told.
+/// An input of the state machine.
 #[derive(Debug)]
 pub enum Input {
     /// The driver is ready.
     Start,
-    /// The user wants something.
+    /// The user has given a command.
     Command {
         /// Comes back in [`Effect::Done`].
         token: CommandToken,
-        /// What.
+        /// The command.
         command: Command,
     },
     /// Outcome of [`Effect::Draw`]: random bytes of the operating system.
@@ -256,46 +262,46 @@ pub enum Input {
     EpochSigned(Option<VerifiedEvent>),
     /// Outcome of [`Effect::Store`]: all of it is on the disk, or nothing.
     Stored(bool),
-    /// Statements came.
+    /// Statements have arrived.
     Heard {
-        /// Who delivered them.
+        /// The peer that delivered them.
         from: PeerId,
-        /// How.
+        /// The way by which they arrived.
         way: Way,
         /// The events, parents first where it is known.
         events: Vec<VerifiedEvent>,
     },
-    /// A peer asks.
+    /// A peer has asked a question.
     Asked {
         /// Comes back in [`Effect::Answer`].
         ask: AskToken,
-        /// Who; it has proved that it knows the topic.
+        /// The asker, who has proved that it knows the topic.
         peer: PeerId,
-        /// What.
+        /// The question.
         question: Question,
     },
     /// Outcome of [`Effect::Ask`]; `None` if the peer was not reached or broke the protocol.
     Answered {
-        /// Which question.
+        /// The token of the question.
         ask: AskToken,
         /// The answer.
         answer: Option<Answer>,
     },
     /// A peer became a neighbour in an epoch.
     NeighbourUp {
-        /// Where.
+        /// The epoch.
         epoch: EventId,
-        /// Who.
+        /// The new neighbour.
         peer: PeerId,
     },
-    /// It is none any more.
+    /// A peer is no longer a neighbour in an epoch.
     NeighbourDown {
-        /// Where.
+        /// The epoch.
         epoch: EventId,
-        /// Who.
+        /// The former neighbour.
         peer: PeerId,
     },
-    /// Somebody who may be of this topic can be reached: a known peer, or a configured one.
+    /// A known or configured peer, who may be a member of this topic, can be reached.
     Candidate(PeerId),
     /// A peer is listed at the rendezvous point of the invite by which this device waits to join. Anybody
     /// who knows the invite can list a peer there.
@@ -315,14 +321,14 @@ pub struct Followed {
     pub id: EventId,
     /// Its keys.
     pub keys: Arc<EpochKeys>,
-    /// Somebody was taken out who has its secret: nothing but statements goes there any more.
+    /// Whether a removed member has its secret. Only statements are sent in it then.
     pub is_over: bool,
 }
 
-/// What a membership wants done.
+/// An effect that the driver must carry out.
 #[derive(Debug, PartialEq)]
 pub enum Effect {
-    /// Store this in one transaction. What depends on it comes after [`Input::Stored`].
+    /// Store this in one transaction. The effects that depend on it follow after [`Input::Stored`].
     Store(GroupChange),
     /// Store this if the disk takes it. Nothing waits for it, so a full disk stops nothing.
     TryStore(GroupChange),
@@ -331,27 +337,27 @@ pub enum Effect {
     Reached(PeerId),
     /// Publish this call from now on, or none.
     Call(Option<OwnCall>),
-    /// Tell these statements in every epoch that is followed.
+    /// Broadcast these statements in every epoch that is followed.
     Broadcast(Vec<VerifiedEvent>),
     /// Ask a peer over a stream.
     Ask {
         /// Comes back in [`Input::Answered`].
         ask: AskToken,
-        /// Whom.
+        /// The peer to ask.
         peer: PeerId,
-        /// What.
+        /// The question.
         question: Question,
     },
     /// Give a peer what its answer showed that it lacks, on the same stream.
     Give {
-        /// Whom.
+        /// The peer to send to.
         peer: PeerId,
         /// Statements, parents first.
         events: Vec<VerifiedEvent>,
     },
     /// Answer a peer.
     Answer {
-        /// Which question.
+        /// The token of the question.
         ask: AskToken,
         /// The answer.
         answer: Answer,
@@ -364,63 +370,64 @@ pub enum Effect {
     Draw,
     /// Take part in these epochs and in no others.
     Follow {
-        /// The first is the best.
+        /// The epochs, the best first.
         epochs: Vec<Followed>,
-        /// Where posts and requests go; they wait while there is none.
+        /// The epoch in which posts and requests are sent. They wait while there is none.
         send: Option<EventId>,
     },
     /// The outcome of a command.
     Done {
-        /// Which.
+        /// The token of the command.
         token: CommandToken,
-        /// What became of it.
+        /// The result.
         outcome: Result<Done, Refused>,
     },
     /// Tell the user what happened.
     Tell(News),
-    /// Come back at this monotonic time. A later one replaces it.
+    /// Send [`Input::Tick`] at this monotonic time. A later `Wake` replaces this one.
     Wake {
         /// In milliseconds.
         at_ms: u64,
     },
 }
 
-/// What happened, for people.
+/// A change that the user is told about.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum News {
-    /// This device is in.
+    /// This device has become a member.
     In,
-    /// This device has lost its place, and a ticket waits for an answer.
+    /// This device has lost its access, and an invite is waiting for an answer.
     Waiting,
-    /// This device is out: somebody removed it, or the invite was withdrawn.
+    /// This device is no longer a member: somebody removed it, or its invite was revoked.
     Out,
     /// The user left.
     Left,
-    /// Nobody lets us in, because the ticket is no longer good.
+    /// A member refused to admit this device, because the invite is no longer valid.
     NotLetIn(GroupRefusal),
     /// The topic was not founded, because the person's key could not sign.
     NotFounded,
-    /// What the ticket claims is not true: another topic, or nobody there invited us.
+    /// The log contradicts the invite: the topic has another name, or the named inviter did not
+    /// make it.
     FalseTicket,
-    /// Somebody is in.
+    /// A person has joined.
     Came(MemberKey, AuthorId),
-    /// Somebody is out.
+    /// A person has left or was removed.
     Went(MemberKey, AuthorId),
-    /// Somebody is an admin.
+    /// A person has become an admin.
     Admin(MemberKey, AuthorId),
     /// An invite for one person let in several. An admin removes the wrong ones.
     UsedTwice(InviteKey),
-    /// This key writes more than one may.
+    /// This key has exceeded its quota of statements.
     Exceeds(SignerKey),
     /// A neighbour in gossip does not belong to the topic: somebody told it the secret.
     Stranger(PeerId),
     /// A calling device of this person does not know this one, and keeps refusing it.
     UnknownTo(AuthorId),
-    /// So many devices were told the secret of the epoch by this one.
+    /// This device has given the secret of an epoch that it began to another device.
     Spread {
-        /// Which epoch.
+        /// The epoch.
         epoch: EventId,
-        /// How many.
+        /// The number of devices that have received the secret from this one.
         devices: usize,
     },
 }

@@ -1,7 +1,7 @@
-//! The member keys on this device, and the devices that they bring and put out.
+//! The member keys on this device, and the devices that they add and remove.
 //!
-//! A device holds one key for each time that its person joined. Must never take another person's key,
-//! and never bring a device by a key that has left.
+//! A device holds one key for each time that its person joined. Must never accept another person's
+//! key, nor add a device with a key that has left.
 
 use std::collections::BTreeSet;
 
@@ -16,8 +16,9 @@ use super::{Done, Membership, Refused};
 use crate::safeguard::Safeguard;
 
 impl Membership {
-    /// The member key with which this device signs: it is here, gives this device a place, and has not
-    /// left. Of several, the key of a returning owner comes first, then an admin's.
+    /// Returns the member key with which this device signs. It must be stored here, give this
+    /// device access, and not have left. Among several, a returning owner's key comes first, then
+    /// an admin's.
     pub fn member_key(&self) -> Option<MemberKey> {
         let keys = self.own_places().map(|place| place.member);
         keys.filter(|key| self.member_secret(*key).is_some())
@@ -29,7 +30,7 @@ impl Membership {
         self.member_key().is_some()
     }
 
-    /// All member keys on this device, also those that are not in.
+    /// Returns all member keys on this device, including those that are no longer members.
     pub fn member_keys(&self) -> BTreeSet<MemberKey> {
         self.members.iter().map(MemberSecret::key).collect()
     }
@@ -48,7 +49,7 @@ impl Membership {
         self.member_key().filter(|key| self.is_admin(*key))
     }
 
-    /// The places that the keys on this device can end.
+    /// Returns the grants of access that the keys on this device can end.
     pub(super) fn places_by_held_keys(&self) -> Vec<MemberDevice> {
         let held = self.member_keys();
         let places = self.state.places.iter().copied();
@@ -120,7 +121,8 @@ impl Membership {
         let mut places = self.places_by_held_keys();
         places.retain(|place| place.device == device);
         if device == self.me.device {
-            // The key would have left, and so shut out a restored device that this log does not know.
+            // Skip a key's last device. Without it the key would count as having left, which would
+            // shut out a restored device that this log does not know.
             places.retain(|place| self.devices_of(place.member).len() > 1);
         }
         if places.is_empty() {
@@ -150,10 +152,10 @@ impl Membership {
         Ok(Done::Stored)
     }
 
-    /// Writes a `RemoveDevice` for each of these places, and returns how many it wrote. A key whose quota is
-    /// used up does not stop the others.
+    /// Writes a `RemoveDevice` for each of these grants of access, and returns how many it wrote. A
+    /// key whose quota is used up does not stop the others.
     pub(super) fn end_places(&mut self, places: &[MemberDevice], now: Now) -> usize {
-        // This device comes last, so that a leave names the one that wrote it.
+        // Remove this device last, so that a leave names the device that wrote it.
         let places = places
             .iter()
             .map(|place| (place.device == self.me.device, place.member, place.device));

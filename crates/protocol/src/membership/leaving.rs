@@ -38,16 +38,18 @@ impl Membership {
         self.has_left
     }
 
-    /// Puts out every device that a key here has brought. The others then begin an epoch without this
-    /// person. A device without a member key writes nothing: a paired device puts it out.
+    /// Leaves the topic by removing every device that a key here has added. The others then begin
+    /// an epoch without this person. A device without a member key writes nothing; a paired device
+    /// removes it.
     pub(super) fn leave_topic(&mut self, now: Now) -> Done {
         if self.has_left {
             return Done::Stored;
         }
         if self.is_in() {
             self.end_places(&self.places_by_held_keys(), now);
-            // A member who heard it by gossip would refuse this device, which then could not know that
-            // it was heard. So the neighbours get it over a stream, and pass it on.
+            // Do not broadcast the leave. A member who heard it by gossip would refuse this device,
+            // which could then never learn that it was heard. The neighbours get it over a stream
+            // instead, and forward it.
             self.fresh.clear();
             for peer in self.presence.neighbours() {
                 if self.state.has_place(peer) {
@@ -81,7 +83,8 @@ impl Membership {
 
     pub(super) fn take_log(&mut self, events: Vec<VerifiedEvent>) -> Result<Done, Refused> {
         self.begin_log(&events).ok_or(Refused::NotAMember)?;
-        // The device that gave it tells the others.
+        // Treat it as gossip, so that it is not broadcast again. The paired device tells the
+        // others.
         self.hear(None, Way::Gossip, events);
         if self.own_places().next().is_some() {
             self.undo_leave();

@@ -1,8 +1,8 @@
-//! What is to be stored, and what has to wait for it.
+//! Queues changes for the disk, and holds back the effects that depend on them.
 //!
-//! Owns the order: nothing that depends on a change is told before the change is on the disk. One
-//! change is stored at a time, and what comes meanwhile goes together into the next. Must never drop
-//! a change: while the disk is full, it tries again.
+//! No effect that depends on a change is released before the change is on the disk. One change is
+//! stored at a time, and everything that arrives meanwhile is merged into the next. Must never drop
+//! a change: while the disk is full, it retries.
 
 use std::collections::{BTreeSet, VecDeque};
 
@@ -11,7 +11,7 @@ use kukuri_ports::{GroupChange, GroupSecret, GroupSecretName, RecordKey, SecretB
 
 use super::Effect;
 
-/// Between two tries to store a change, in milliseconds.
+/// The pause between two tries to store a change, in milliseconds.
 const RETRY_MS: u64 = 1_000;
 
 /// Changes on their way to the disk, and the effects behind them.
@@ -20,11 +20,11 @@ pub(super) struct Ledger {
     staged: GroupChange,
     storing: Option<GroupChange>,
     retry_at_ms: Option<u64>,
-    /// Whose events the topic keeps, once all changes so far are stored.
+    /// The authors whose events the topic keeps, once all changes so far are stored.
     authors: BTreeSet<AuthorId>,
     /// The number of the change that is being stored.
     round: u64,
-    /// Each with the number of the change that has to be stored before.
+    /// The held effects, each with the number of the change that must be stored first.
     held: VecDeque<(u64, Effect)>,
     out: Vec<Effect>,
 }
@@ -42,7 +42,7 @@ impl Ledger {
         }
     }
 
-    /// The disk keeps the events of these authors.
+    /// Sets the authors whose events the stored topic currently keeps.
     pub(super) fn begin_with(&mut self, authors: &BTreeSet<AuthorId>) {
         self.authors.clone_from(authors);
     }
@@ -58,7 +58,7 @@ impl Ledger {
     }
 
     pub(super) fn forget(&mut self, name: GroupSecretName) {
-        // One that was not stored yet must not come after its own deletion.
+        // Drop it from the staged secrets too, or the store would add it after deleting it.
         self.staged.learned.retain(|secret| secret.name != name);
         self.staged.forgotten.push(name);
     }
@@ -72,8 +72,8 @@ impl Ledger {
         self.staged.records.extend([key.change_to(None)]);
     }
 
-    /// Hands out an effect that tells others or the user something, as soon as everything is stored
-    /// that was changed before.
+    /// Queues an effect that peers or the user can observe. It is released once all earlier changes
+    /// are stored.
     pub(super) fn push(&mut self, effect: Effect) {
         if !is_empty(&self.staged) {
             self.held.push_back((self.round + 1, effect));
@@ -84,12 +84,12 @@ impl Ledger {
         }
     }
 
-    /// Hands out an effect that tells nobody anything.
+    /// Releases an effect at once. It must reveal nothing to peers or the user.
     pub(super) fn push_at_once(&mut self, effect: Effect) {
         self.out.push(effect);
     }
 
-    /// The outcome of [`Effect::Store`].
+    /// Handles the outcome of [`Effect::Store`].
     pub(super) fn stored(&mut self, is_done: bool, now_ms: u64) {
         if !is_done {
             self.retry_at_ms = Some(now_ms + RETRY_MS);
@@ -122,7 +122,7 @@ impl Ledger {
         }
     }
 
-    /// Whether the disk takes nothing at the moment.
+    /// Returns whether the last write failed and is waiting for a retry.
     pub(super) fn is_stalled(&self) -> bool {
         self.retry_at_ms.is_some()
     }

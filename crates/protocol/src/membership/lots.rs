@@ -1,8 +1,8 @@
-//! New epochs that nobody asked for: who begins one, and when.
+//! Decides which device begins an automatic new epoch, and when.
 //!
-//! Owns the lot. Each device puts those that it has seen lately in an order that all compute alike,
-//! and waits for each one before its own. Two that begin one at once do no harm. Must never begin one
-//! while the one in use will do.
+//! The devices draw lots: each sorts the devices that it has seen recently into an order that all
+//! compute alike, and waits one turn for each device before its own. It does no harm if two begin
+//! an epoch at once. Must never begin one while the current epoch is still good.
 
 use std::{cmp::Reverse, collections::BTreeSet};
 
@@ -21,16 +21,17 @@ const TURN_MS: u64 = 2_000;
 /// milliseconds.
 const GRACE_MS: u64 = 1_000;
 
-/// How long members answer that they do not have the secret before another epoch is due.
+/// The time for which members must keep answering that they lack the secret before a new epoch is
+/// due.
 const IN_VAIN_MS: u64 = 10_000;
 
-/// Between two epochs that this device begins by lot, in milliseconds.
+/// The least time between two epochs that this device begins by lot, in milliseconds.
 const BEGUN_EVERY_MS: u64 = 5_000;
 
-/// Between two epochs because of a stranger, in milliseconds.
+/// The least time between two epochs that are begun because of a stranger, in milliseconds.
 const STRANGER_EVERY_MS: u64 = 60 * 60_000;
 
-/// The devices of a topic change to a new epoch within this time after the old one has aged.
+/// The period over which a topic's devices spread their attempts to replace an old epoch.
 const SPREAD_MS: u64 = 60 * 60_000;
 
 /// Epochs of its quota that a device saves for removals and leaks. It spends none of them because an
@@ -39,7 +40,7 @@ const SAVED_EPOCHS: usize = 32;
 
 const DAY_MS: u64 = 24 * 60 * 60_000;
 
-/// After how many days an epoch is old, unless the user says otherwise.
+/// The default age in days at which an epoch is replaced.
 pub const ROTATE_DAYS: u64 = 7;
 
 /// The lot that this device drew.
@@ -56,7 +57,7 @@ pub(super) struct Lots {
 #[derive(Debug)]
 struct Drawn {
     about: EventId,
-    /// The turn of the first device, and that of this one.
+    /// The time of the first device's turn. `at_ms` is that of this device.
     from_ms: u64,
     at_ms: u64,
 }
@@ -74,8 +75,8 @@ impl Default for Lots {
 }
 
 impl Lots {
-    /// Somebody was told the secret who does not belong here. `leaked` is `None` if another member
-    /// has replaced that secret already.
+    /// Records that a non-member has obtained the secret. `leaked` is `None` if another member has
+    /// already replaced that secret.
     pub(super) fn stranger(&mut self, leaked: Option<EventId>, now: Now) {
         let last = self.stranger_at_ms;
         if last.is_none_or(|at| at + STRANGER_EVERY_MS <= now.mono_ms) {
@@ -86,7 +87,7 @@ impl Lots {
 }
 
 impl Membership {
-    /// After how many days a new epoch is due; 0 means never.
+    /// Sets the number of days after which a new epoch is due. 0 means never.
     pub fn rotate_after(&mut self, days: u64) {
         self.lots.rotate_days = days;
     }
@@ -106,7 +107,7 @@ impl Membership {
             }
         };
         let from_ms = from_ms.max(now.mono_ms).max(self.lots.not_before_ms);
-        // A stranger, or a sleep of the machine, makes an epoch due sooner than it was.
+        // Draw again if a stranger or a sleep of the machine has made the epoch due sooner.
         let holds = |drawn: &Drawn| drawn.about == about && drawn.from_ms <= from_ms;
         let drawn = self.lots.drawn.take().filter(holds);
         let drawn = drawn.unwrap_or_else(|| Drawn {
@@ -123,7 +124,8 @@ impl Membership {
         None
     }
 
-    /// About what there is a lot, and from when on.
+    /// Returns the statement from which the next lot is drawn, and the time at which a new epoch is
+    /// due.
     fn due(&self, now: Now) -> Option<(EventId, u64)> {
         let log = self.log.as_ref()?;
         let takings = self.state.takings.iter();
@@ -137,8 +139,8 @@ impl Membership {
         }
         let current = self.best_epoch()?;
         let begun = self.events.get(&current)?;
-        // What its author wrote beyond a quota may be unknown to some, and so may be this epoch.
-        // This device tells nobody what is beyond its own quota.
+        // If the epoch's author has exceeded its quota, some members may not know this epoch. This
+        // device's own epochs are safe, because it sends nothing beyond its quota.
         let author = begun.author().0;
         let is_uncertain =
             author != self.me.device.0 && log.exceeding().iter().any(|key| key.0 == author);
@@ -170,8 +172,8 @@ impl Membership {
 
     /// The latest time of an epoch that is not dated ahead; 0 if there is none.
     ///
-    /// An epoch that is dated ahead counts as that old. If it were due at once, two devices whose clocks
-    /// differ would replace each other's epochs without end.
+    /// An epoch that is dated ahead is treated as if it had begun at this time. If it were due at
+    /// once, two devices whose clocks differ would replace each other's epochs without end.
     fn last_trusted_epoch_at(&self, log: &Log, now: UnixMs) -> UnixMs {
         let epochs = log
             .statements()
@@ -184,7 +186,7 @@ impl Membership {
             .unwrap_or_default()
     }
 
-    /// How many devices come before this one.
+    /// Returns the number of devices whose turn comes before this one's.
     fn rank(&self, about: EventId, now: Now) -> u64 {
         let seen: BTreeSet<PeerId> = self.presence.seen_lately(now).collect();
         let places = self.state.places.iter();

@@ -1,6 +1,7 @@
-//! What a membership takes from the mailbox, and what the mailbox needs of it.
+//! Merges statements and secrets from the mailbox, and gives the mailbox its view of the log.
 //!
-//! Must never count a parcel as a comparison of logs: a relay may have hidden any other one.
+//! Must never count a parcel as a comparison of logs, because a relay may have withheld any other
+//! parcel.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,23 +21,24 @@ const SIDE_MARK: [u8; 16] = [0xff; 16];
 /// A private topic's log as its mailbox sees it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Members {
-    /// The devices that have a place.
+    /// The devices that have access.
     pub devices: BTreeMap<DeviceId, PlacedDevice>,
-    /// The devices for which parcels are sealed: those with a place, and this one.
+    /// The devices for which parcels are sealed: those with access, and this one.
     pub readers: BTreeSet<DeviceId>,
-    /// The devices that have left by themselves and that nothing else removes, each with the statement of its leave.
+    /// The devices that have left of their own accord and that no other statement removes, each
+    /// with the statement of its leave.
     pub leaves: BTreeMap<DeviceId, EventId>,
-    /// When this device last got a place, by the clock of who wrote that.
+    /// When this device was last given access, by the clock of that statement's author.
     pub joined_at: UnixMs,
     /// The ids of all statements.
     pub log: BTreeSet<EventId>,
-    /// The statements that took somebody out.
+    /// The statements that removed somebody, which the code calls *takings*.
     pub takings: BTreeSet<EventId>,
-    /// Those of them that no other one knows.
+    /// The takings that no other taking builds on.
     pub last_takings: Vec<EventId>,
     /// The statements that entered last, parents first.
     pub statements: Vec<SignedEvent>,
-    /// The best good epoch whose secret is here.
+    /// The best valid epoch whose secret this device has.
     pub secret: Option<(EventId, EpochSecret)>,
     /// See [`Membership::is_in`].
     pub is_in: bool,
@@ -53,7 +55,7 @@ pub struct Members {
 pub struct SideParcel {
     /// The devices that can open it. This device is among them, so that it can see what a relay has.
     pub readers: BTreeSet<DeviceId>,
-    /// They fit into one parcel.
+    /// The events, which fit into one parcel.
     pub events: Vec<SignedEvent>,
 }
 
@@ -84,12 +86,13 @@ impl SideParcel {
     }
 }
 
-/// A device that has a place.
+/// A device that has access.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct PlacedDevice {
-    /// Whose it is. Empty if it is this person's.
+    /// The other people to whom the device belongs. Empty if it is this person's.
     pub others: BTreeSet<AuthorId>,
-    /// Its endpoints that no other device names. A member could name another's, and confirm posts for it.
+    /// The device's endpoints that no other device claims. A member could otherwise claim another's
+    /// endpoint, and confirm posts for it.
     pub endpoints: BTreeSet<PeerId>,
 }
 
@@ -101,7 +104,8 @@ impl Membership {
         now: Now,
     ) -> Done {
         if self.log.is_none() && !statements.is_empty() {
-            // It is refused until the parcels have the whole admission, and this device then goes on waiting.
+            // Ignore a refusal. It means that the parcels lack part of the admission, and the
+            // device keeps waiting.
             let _ = self.take_admission(statements.values().flatten().cloned().collect(), now);
         }
         let crossed_writers = self.hear_writers(statements);
@@ -116,11 +120,11 @@ impl Membership {
         }))
     }
 
-    /// Takes the statements of the writers who stay, and then those of each other writer who still has a place,
-    /// such as one who leaves. So a removed device adds nothing in the read that brings its removal: it could
-    /// bring a new identity by an invite that has ended.
+    /// Merges the statements of the writers who remain members, and then those of each other writer
+    /// who still has access, such as one who is leaving. A removed device thus adds nothing in the
+    /// read that brings its removal. Otherwise it could add a new identity with an expired invite.
     ///
-    /// The removals of writers who remove each other come before both. Returns those writers.
+    /// The removals of writers who remove each other are merged before both. Returns those writers.
     fn hear_writers(
         &mut self,
         mut statements: BTreeMap<DeviceId, Vec<VerifiedEvent>>,
@@ -193,7 +197,9 @@ impl Membership {
         }
     }
 
-    /// A leave ends with the device that writes it. A thief who leaves after his removal has two removals.
+    /// Lists the devices that have left of their own accord. The last statement of a leave names
+    /// the device that wrote it. A thief who leaves after being removed has a second removal, and
+    /// is not listed.
     fn list_leaves(&self, statements: &[&Statement]) -> BTreeMap<DeviceId, EventId> {
         let Some(log) = self.log.as_ref().filter(|_| !self.departed.is_empty()) else {
             return BTreeMap::new();
@@ -270,7 +276,7 @@ impl Membership {
     }
 }
 
-/// The takings that no other taking knows. `statements` has parents first.
+/// Returns the takings that no other taking builds on. `statements` has parents first.
 fn last_takings(statements: &[&Statement], takings: &BTreeSet<EventId>) -> Vec<EventId> {
     let mut known = BTreeSet::new();
     let mut last = Vec::new();

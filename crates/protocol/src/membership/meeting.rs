@@ -12,7 +12,7 @@ use kukuri_domain::{
 use super::Membership;
 use crate::membership::is_open_invite;
 
-/// Invites of one topic for which a member lists itself.
+/// The most invites of one topic at whose rendezvous points a member lists itself.
 const MEETING_INVITES_MAX: usize = 8;
 
 /// An invite with an end.
@@ -25,7 +25,7 @@ pub struct EndingInvite {
 }
 
 impl Membership {
-    /// The newest open invites with an end, newest first. Empty unless this device is in.
+    /// The newest open invites with an end, newest first. Empty unless this device is a member.
     pub fn meeting_invites(&self, now: UnixMs) -> Vec<EndingInvite> {
         let Some(log) = self.log.as_ref().filter(|_| self.is_in()) else {
             return Vec::new();

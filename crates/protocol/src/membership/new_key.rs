@@ -1,8 +1,9 @@
-//! A robbed member's new key: the request of their device, and an admin's confirmation.
+//! Replaces a member key that was stolen: the victim's device makes a request, and an admin
+//! confirms it.
 //!
-//! Owns the request until it is confirmed. The new key gets its place in the same transaction that removes
-//! the old ones, so the member is never out. Must never keep the secret of the request's invite: whoever had
-//! it could make another request with the same safety words.
+//! Keeps the request until it is confirmed. The new key gets access in the same transaction that
+//! removes the old ones, so the member is never locked out. Must never keep the secret of the
+//! request's invite, because whoever had it could make another request with the same safety words.
 
 use kukuri_domain::{
     Now, SignedEvent, UnixMs, VerifiedEvent,
@@ -24,7 +25,8 @@ struct Record {
     replaces: MemberKey,
 }
 
-/// The last request of this device. A backup may bring that of another, which a thief may have.
+/// Loads this device's last request. It ignores another device's request from a backup, because a
+/// thief may have that one too.
 pub(super) fn stored(stored: &Records, me: Me, group: GroupId) -> Option<KeyRequest> {
     let record: Record = records::read(stored, &KEY_REQUEST)?;
     let request = KeyRequest::new(record.join.verify().ok()?, record.replaces, group)?;
@@ -49,7 +51,7 @@ impl Membership {
         if self.claiming.is_some() {
             return Err(Refused::AlreadyIn);
         }
-        // Statements count in whole seconds.
+        // Compare whole seconds, the precision of a statement's time.
         let is_recent = |request: &KeyRequest| request.join().order().at().secs() >= since.secs();
         if self.key_request().is_some_and(is_recent) {
             self.done(Some(token), Ok(Done::Stored));
@@ -92,8 +94,8 @@ impl Membership {
         Ok((keys, by_owner))
     }
 
-    /// Lets the new key in, and removes the person's other keys. The thief may have an old ticket, so all
-    /// invites are withdrawn.
+    /// Lets the new key in, and removes the person's other keys. The thief may have an old ticket,
+    /// so all invites are revoked.
     pub(super) fn confirm_key(&mut self, request: &KeyRequest, now: Now) -> Result<Done, Refused> {
         let (old_keys, by_owner) = self.plan_confirmation(request)?;
         let mut old = old_keys.iter();
@@ -117,7 +119,8 @@ impl Membership {
             }
             Ok(())
         });
-        // After a full quota the old key is still in, and another admin can confirm the same request.
+        // If a quota stopped the writes, the old key is still a member, and another admin can
+        // confirm the same request.
         self.look_anew();
         written?;
         self.returning.record_removal(now);
@@ -134,7 +137,7 @@ impl Membership {
         let invite = self.write_as(own, &invite, None, now)?;
         let join = self.take_own(request.join().clone())?;
         if Safeguard::WithdrawOnConfirm.is_on() {
-            // A withdrawal that did not know the `Join` would shut it out.
+            // Build on the `Join`, because a revocation that does not know it would shut it out.
             self.write_as(own, &Act::Revoke(None), Some(&[invite, join]), now)?;
         }
         Ok(())

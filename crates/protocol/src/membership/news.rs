@@ -1,6 +1,6 @@
-//! What another log changes: the state, and what people are told about it.
+//! Recomputes the state after the log has changed, and reports the differences to the user.
 //!
-//! Owns the comparison of two states. Must never tell what is not stored.
+//! Must never report a change that is not stored.
 
 use std::{collections::BTreeSet, mem};
 
@@ -12,7 +12,7 @@ use kukuri_domain::{
 use super::{Effect, Membership, News, leaving};
 
 impl Membership {
-    /// The log has more than before.
+    /// Recomputes the state after the log has grown, and reports what has changed.
     pub(super) fn look_anew(&mut self) {
         let Some(log) = &self.log else {
             return;
@@ -28,7 +28,7 @@ impl Membership {
 
         let mut news = Vec::new();
         match (was_in, is_in) {
-            // The end of the wait says where this device stands.
+            // Report nothing yet. The device's standing is reported when its wait ends.
             (false, true) | (true, false) if self.entering.is_waiting() => {}
             (false, true) => news.push(News::In),
             (true, false) => news.push(News::Out),
@@ -46,7 +46,8 @@ impl Membership {
     }
 }
 
-/// Who came, who went, and who is an admin now. A person who left has no device in the topic any more.
+/// Lists who has joined, who is gone, and who has become an admin. A person who has left has no
+/// device in the topic any more.
 fn changes(before: &State, after: &State) -> Vec<News> {
     let people = |state: &State, only_admins: bool| -> BTreeSet<(MemberKey, AuthorId)> {
         let present: BTreeSet<MemberKey> = state.places.iter().map(|place| place.member).collect();

@@ -1,9 +1,9 @@
-//! Changes that no other member has heard yet.
+//! Delivers the changes that no other member has confirmed yet.
 //!
-//! A statement is heard when another person's device with a place has completed a comparison of logs
-//! that began after the statement was stored, or has put the statement into its own parcels in the mailbox.
-//! Until then this device asks members, also after a restart and after leaving. Must never count gossip,
-//! which has no receipt.
+//! A statement counts as heard when another person's device with access has completed a comparison
+//! of logs that began after the statement was stored, or has put the statement into its own parcels
+//! in the mailbox. Until then this device keeps asking members, even after a restart or after
+//! leaving. Must never count gossip, which has no receipt.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,36 +20,38 @@ use crate::safeguard::Safeguard;
 /// The statements that no other person has heard.
 const UNHEARD: RecordKey<Record> = records::make_key("membership/unheard");
 
-/// Devices that are asked at once, apart from the neighbours.
+/// The most devices that are asked at once, apart from the neighbours.
 const DIALLED_AT_ONCE_MAX: usize = 8;
 
 /// How long neighbours have to answer before other devices are dialled, in milliseconds.
 const NEIGHBOURS_FIRST_MS: u64 = 2_000;
 
-/// How long members must refuse a device that is out before it gives up, in milliseconds. A node that is starting
-/// or stopping refuses in the same way.
+/// The time for which members must keep refusing a device without access before it gives up, in
+/// milliseconds. One refusal is not enough, because a node that is starting or stopping refuses in
+/// the same way.
 const REFUSED_FOR_MS: u64 = 60_000;
 
-/// What this device has changed and no other person has heard.
+/// The changes of this device that no other person has heard.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Unheard {
     /// The statements. Empty if the device left and had no key to say so.
     pub statements: BTreeSet<EventId>,
     /// The person's other devices that are known to have all of them.
     pub own_devices: BTreeSet<PeerId>,
-    /// Whether this device still tries to tell somebody. It does not if no other person has a place, if
-    /// it is out and members keep refusing it, or if only invites are left that somebody has used.
+    /// Whether this device is still trying to tell somebody. It stops if no other person has
+    /// access, if it has lost its own access and members keep refusing it, or if only used invites
+    /// are left.
     pub is_pending: bool,
 }
 
 #[derive(Debug)]
 pub(super) struct Outbox {
-    /// Each with the last question that was asked before it was written.
+    /// The unheard statements, each with the last question that was asked before it was written.
     statements: BTreeMap<EventId, AskToken>,
     own_devices: BTreeSet<PeerId>,
-    /// When a member first refused this device after it went out.
+    /// When a member first refused this device after it lost its access.
     refused_at: Option<UnixMs>,
-    /// A member still refused it [`REFUSED_FOR_MS`] later.
+    /// Whether a member still refused it [`REFUSED_FOR_MS`] later.
     is_refused: bool,
     tries: Tries,
 }
@@ -93,7 +95,7 @@ impl Outbox {
 }
 
 impl Membership {
-    /// What no other person has heard yet; `None` if there is nothing.
+    /// Returns the changes that no other person has heard yet, or `None` if there are none.
     pub fn unheard(&self) -> Option<Unheard> {
         let Outbox {
             statements,
@@ -122,7 +124,8 @@ impl Membership {
         self.store_unheard();
     }
 
-    /// The same for statements that the own device `from` delivered. It may not have told anybody else.
+    /// Like `await_hearing`, for statements that the own device `from` delivered. That device may
+    /// not have told anybody else.
     pub(super) fn await_hearing_of_own_device(&mut self, from: PeerId, ids: &[EventId]) {
         let has_all = self.outbox.statements.is_empty();
         for id in ids {
@@ -165,7 +168,8 @@ impl Membership {
         Done::Stored
     }
 
-    /// Records that `peer` does not serve this device. Once it is out, that is how members answer.
+    /// Records that `peer` has refused this device. Members answer that way once they know that it
+    /// has no access.
     pub(super) fn refused_by(&mut self, peer: PeerId, now: Now) {
         if self.has_news() && !self.is_in() && self.is_of_another_person(peer) {
             let first = self.outbox.refused_at.get_or_insert(now.unix);
@@ -200,7 +204,7 @@ impl Membership {
         let mut due = tries.take_due_except(&far.collect(), now.mono_ms, usize::MAX, &mut self.rng);
         due.extend(tries.take_due_except(&busy, now.mono_ms, free, &mut self.rng));
         busy.extend(&due);
-        // Peers that are due already have their turn when another one has answered.
+        // Peers that are already due need no timer. They are asked when another one has answered.
         let next_ms = tries.next_ms_except(&busy);
         for peer in due {
             self.compare_with(peer);
@@ -215,7 +219,8 @@ impl Membership {
             && (self.is_in() || (!self.outbox.is_refused && Safeguard::KeepTelling.is_on()))
     }
 
-    /// Whether another person came in by this invite. Whoever let them in gave them the log.
+    /// Returns whether another person has joined with this invite. The member who admitted them
+    /// gave them the log, so they have heard of it.
     fn is_used_invite(&self, id: EventId) -> bool {
         let Some(log) = &self.log else {
             return false;

@@ -1,8 +1,8 @@
-//! Where the owner key is: on this device or in a file.
+//! Moves the owner key between this device and a file.
 //!
-//! Owns the way back for somebody who has only the owner's file: they name themselves admin, and show
-//! that to the members whom the file lists. Must never take the key of another topic, and never delete
-//! a key unless the user said so.
+//! It also lets somebody back in who has only the owner's file: they name themselves admin, and
+//! show that to the members whom the file lists. Must never accept the key of another topic, nor
+//! delete a key unless the user said so.
 
 use kukuri_domain::{
     EventId, Now,
@@ -37,14 +37,14 @@ impl Membership {
         Ok(Done::OwnerKey(Box::new(key)))
     }
 
-    /// From now on the key is elsewhere. A thief of this device cannot use it.
+    /// Deletes the owner key from this device, so that a thief of the device cannot use it.
     pub(super) fn forget_owner_key(&mut self) -> Result<Done, Refused> {
         self.owner.take().ok_or(Refused::NotTheOwner)?;
         self.ledger.forget(GroupSecretName::Owner);
         Ok(Done::Stored)
     }
 
-    /// The key comes from a file.
+    /// Stores an owner key from a file, if it is this topic's.
     pub(super) fn take_owner_key(&mut self, owner: OwnerSecret) -> Result<Done, Refused> {
         let log = self.log.as_ref().ok_or(Refused::NotAMember)?;
         let found = log.statements().next().ok_or(Refused::NotAMember)?;

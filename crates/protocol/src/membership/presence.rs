@@ -1,7 +1,7 @@
-//! Who is there: neighbours in gossip, and who was heard of lately.
+//! Tracks the gossip neighbours, and the devices that were heard from recently.
 //!
-//! Owns the times. Must never take somebody for a member because they are a neighbour: gossip lets in
-//! the devices that were told the secret.
+//! Must never treat a peer as a member only because it is a neighbour: gossip admits any device
+//! that knows the secret.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -28,7 +28,7 @@ impl Presence {
         self.see(peer, now);
     }
 
-    /// Something came from this device.
+    /// Records that this device was heard from.
     pub(super) fn see(&mut self, peer: PeerId, now: Now) {
         self.seen_at_ms.insert(peer, now.mono_ms);
     }
@@ -47,7 +47,7 @@ impl Presence {
         self.neighbours.iter().map(|(peer, _)| *peer).collect()
     }
 
-    /// Who was there within this time.
+    /// Returns the current neighbours, and the devices that were seen within the last `ms`.
     pub(super) fn seen_within(&self, ms: u64, now: Now) -> impl Iterator<Item = PeerId> {
         let since = now.mono_ms.saturating_sub(ms);
         let seen = self.seen_at_ms.iter();
@@ -55,7 +55,7 @@ impl Presence {
         seen.map(|(peer, _)| *peer)
     }
 
-    /// Who takes part in a lot.
+    /// Returns the devices that were seen recently. They take part in the lot for a new epoch.
     pub(super) fn seen_lately(&self, now: Now) -> impl Iterator<Item = PeerId> {
         self.seen_within(SEEN_MS, now)
     }

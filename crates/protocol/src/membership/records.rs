@@ -15,6 +15,6 @@ pub(super) const fn make_key<T: Serialize + DeserializeOwned>(name: &'static str
 
 /// Reads a record.
 pub(super) fn read<T>(records: &Records, key: &RecordKey<T>) -> Option<T> {
-    // Neither an expendable key nor a flag fails.
+    // This cannot fail, because every key here is expendable or a flag.
     key.find_in(records).ok().flatten()
 }

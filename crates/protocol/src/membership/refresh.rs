@@ -1,8 +1,8 @@
-//! Comparing logs before a command that withdraws invites.
+//! Compares logs before a command that revokes invites.
 //!
 //! A `Revoke` shuts out every newcomer whose `Join` it does not know, so the command waits until
-//! another member has given its log. Must never hold a command for longer than [`WAIT_MS_MAX`]: a
-//! removal has to work while everybody else is offline.
+//! another member has sent its log. Must never hold a command for longer than [`WAIT_MS_MAX`],
+//! because a removal has to work while everybody else is offline.
 
 use std::{collections::BTreeSet, mem};
 
@@ -15,10 +15,11 @@ use super::{Command, CommandToken, Membership, tries::Tries};
 /// members up first.
 const WAIT_MS_MAX: u64 = 10_000;
 
-/// Wait for the other peers after the first answer, in milliseconds. That peer may be behind, too.
+/// The wait for the other peers after the first answer, in milliseconds. The first peer's log may
+/// be outdated too.
 const STRAGGLERS_MS: u64 = 2_000;
 
-/// Devices that are asked in addition to the neighbours.
+/// The most devices that are asked in addition to the neighbours.
 const DIALLED_MAX: usize = 8;
 
 /// A command that waits for other members' logs.

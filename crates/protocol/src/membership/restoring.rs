@@ -1,8 +1,8 @@
-//! The first steps of a device that has the member key from a backup.
+//! The first steps of a device that has restored a member key from a backup.
 //!
-//! Owns the order: first a key brings this device, then the keys put out those that were lost, on top
-//! of that. So nobody sees the person without a device. Must never use a key that has left or that has
-//! put this device out.
+//! The keys first add this device, and then remove the lost ones in statements that build on that.
+//! So no member ever sees the person without a device. Must never use a key that has left, or that
+//! has removed this device.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,22 +15,23 @@ use kukuri_ports::GroupChange;
 use super::{Effect, Membership, Refused};
 
 impl Membership {
-    /// The devices of this person, apart from this one, that a member key here can put out.
+    /// The devices of this person, apart from this one, that a member key here can remove.
     pub fn other_devices(&self) -> BTreeMap<DeviceId, PeerId> {
         let places = self.places_by_held_keys().into_iter();
         let others = places.filter(|place| place.device != self.me.device);
         others.map(|place| (place.device, place.endpoint)).collect()
     }
 
-    /// Brings this device, which has the profile from a backup, and puts out the lost ones. Returns
-    /// what is to be stored; the next start shows it to the others and calls, and somebody begins an epoch.
+    /// Adds this device, which was restored from a backup, and removes the lost ones. Returns the
+    /// change to store. At the next start the device shows it to the others and calls, and some
+    /// member begins an epoch.
     ///
-    /// It writes what the quotas allow. [`is_in`](Self::is_in) and
-    /// [`other_devices`](Self::other_devices) then say what it achieved.
+    /// It writes as much as the quotas allow. [`is_in`](Self::is_in) and
+    /// [`other_devices`](Self::other_devices) then show what it achieved.
     ///
     /// # Errors
-    /// [`Refused::NotTheFirstDevice`] if the topic was left, or if the backup has no member key that is in
-    /// and has not left. Then somebody who is in has to add this device or invite the person.
+    /// [`Refused::NotTheFirstDevice`] if the topic was left, or if every member key in the backup
+    /// was removed or has left. A current member then has to add this device or invite the person.
     pub fn restore(&mut self, lost: &BTreeSet<DeviceId>, now: Now) -> Result<GroupChange, Refused> {
         let device = self.me.device;
         let endpoint = self.me.endpoint;
@@ -41,12 +42,12 @@ impl Membership {
         if self.has_left || usable.is_empty() {
             return Err(Refused::NotTheFirstDevice);
         }
-        // The device that made the backup may have finished it long ago.
+        // The device that made the backup may have finished the owner's return long ago.
         self.cancel_comeback();
         self.forget_refusals();
         let before = self.last_statement();
-        // Every key brings it: one that lost its last device would have left, and take an admin's rights
-        // with it.
+        // Add this device with every key. A key that lost its last device would count as having
+        // left, and an admin's rights would go with it.
         usable.retain(|key| self.own_places().all(|place| place.member != *key));
         for key in usable {
             if let Err(refused) = self.write_as(key, &Act::Device { device, endpoint }, None, now) {

@@ -1,9 +1,9 @@
-//! Finding members whom gossip does not reach, and catching up before the first post.
+//! Finds members whom gossip does not reach, and catches up before the first post.
 //!
-//! Owns whom this device looks for by itself: all devices of the topic while it is alone or has removed
-//! somebody within a day, and otherwise those that were around within a day and are gone. So two halves of
-//! a network find each other, although they share no epoch. Must never let a post out before a few people had
-//! the chance to say who was removed meanwhile.
+//! While this device is alone, or for a day after it has removed somebody, it looks for all devices
+//! of the topic. Otherwise it looks for those that were seen within a day and are now gone. So two
+//! halves of a network find each other even if they share no epoch. Must never send a post before a
+//! few people have had the chance to report who was removed meanwhile.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -15,35 +15,38 @@ use rand::{RngExt as _, seq::IteratorRandom as _};
 
 use super::{Effect, Membership, News, asking::About, tries::Tries};
 
-/// Devices with which logs are compared at once because this one looks for them.
+/// The most concurrent comparisons of logs with the devices that this one is looking for.
 const SOUGHT_AT_ONCE_MAX: usize = 8;
 
-/// Who was there within this time is missed, in milliseconds.
+/// The time for which a device that has gone is still looked for, in milliseconds.
 const MISSED_MS: u64 = 24 * 60 * 60_000;
 
-/// After the log has changed, so many of those are asked again soon whom gossip does not reach, but who
-/// answered within this time. So halves that have just found each other agree on one epoch.
+/// The number of devices beyond gossip's reach that are asked again `TOLD_AFTER_MS` after the log
+/// has changed. They are chosen among those that answered within `REACHED_MS`. So two halves that
+/// have just found each other agree on one epoch.
 const TOLD_AT_ONCE: usize = 2;
 const TOLD_AFTER_MS: u64 = 1_000;
 const REACHED_MS: u64 = 2 * 60_000;
 
-/// Before the first post logs are compared with devices of so many persons,
+/// The number of people with whose devices this one compares logs before its first post.
 const PERSONS_BEFORE_POST: usize = 3;
 
-/// but that takes no longer than this after the first answer, in milliseconds.
+/// The longest wait for those people after the first answer, in milliseconds.
 const CATCH_UP_MS: u64 = 5_000;
 
-/// The same is due after so long without any member, in milliseconds.
+/// The time without any member after which the device must catch up again, in milliseconds.
 const ALONE_MS: u64 = 60 * 60_000;
 
-/// Between two looks at the log of a neighbour, plus or minus a third, in milliseconds. Statements that
-/// gossip lost come sooner, because they are in the sync set, which members compare more often.
+/// The time between two comparisons of logs with a neighbour, plus or minus a third, in
+/// milliseconds. Statements that gossip lost arrive sooner, because they are in the sync set, which
+/// members compare more often.
 const LOOK_EVERY_MS: u64 = 2 * 60_000;
 
-/// A neighbour who does not belong to the topic after this time, in milliseconds, was told its secret.
+/// The time after which a neighbour without access counts as a stranger who has obtained the
+/// secret, in milliseconds.
 const STRANGER_MS: u64 = 30_000;
 
-/// Whom this device looks for.
+/// The state of the search for members.
 #[derive(Debug, Default)]
 pub(super) struct Returning {
     tries: Tries,
@@ -55,9 +58,9 @@ pub(super) struct Returning {
     /// The log has changed.
     has_news: bool,
     compared_at_ms: Option<u64>,
-    /// A device with a place has compared logs with this one since the start.
+    /// A device with access has compared logs with this one since the start.
     has_compared: bool,
-    /// Neighbours without a place, and since when.
+    /// Neighbours without access, and since when.
     strangers: BTreeMap<PeerId, u64>,
     told: BTreeSet<PeerId>,
 }
@@ -74,7 +77,7 @@ impl Returning {
         self.look_at_ms = now.mono_ms + LOOK_EVERY_MS;
     }
 
-    /// The log has more than before.
+    /// Records that the log has grown.
     pub(super) fn look_anew(&mut self) {
         self.has_news = true;
     }
@@ -84,7 +87,7 @@ impl Returning {
         self.removed_at_ms = Some(now.mono_ms);
     }
 
-    /// Somebody who has just been let in was given the present log, and has no older post.
+    /// Skips the catching up. A newcomer has just received the current log, and has no older post.
     pub(super) fn is_new_here(&mut self) {
         self.catching_up = None;
     }
@@ -96,7 +99,7 @@ impl Returning {
 }
 
 impl Membership {
-    /// Whether this device has compared logs with a device that has a place, since the start.
+    /// Whether this device has compared logs with a device that has access, since the start.
     pub fn has_compared(&self) -> bool {
         self.returning.has_compared
     }
@@ -109,14 +112,14 @@ impl Membership {
         }
     }
 
-    /// Who was out of reach may be there now.
+    /// Retries all peers soon, because the new network may reach them.
     pub(super) fn network_changed(&mut self, now: Now) {
         let tries = &mut self.returning.tries;
         tries.begin_anew(now.mono_ms, &mut self.rng);
         self.entering.try_anew(now, &mut self.rng);
     }
 
-    /// The logs of both are equal now, as far as one exchange can do that.
+    /// Records a completed comparison of logs with `peer`.
     pub(super) fn compared(&mut self, peer: PeerId, now: Now) {
         self.returning.compared_at_ms = Some(now.mono_ms);
         self.met(peer);
@@ -175,7 +178,7 @@ impl Membership {
                     .is_some_and(|until| until <= now.mono_ms)
         });
         if catching_up.is_some() {
-            // From now on it is alone anew.
+            // Restart the time for which the device has been alone.
             self.returning.alone_since_ms = None;
         }
         self.returning.catching_up.as_ref()?.until_ms
@@ -184,7 +187,8 @@ impl Membership {
     fn look_for_missed(&mut self, now: Now) -> Option<u64> {
         let neighbours = self.presence.neighbours();
         let looks_for_all = neighbours.is_empty() || !self.returning.is_up_to_date();
-        // Who was around before the start is not known, so a removal may have split off any member.
+        // After a removal, look for all members. Any of them may have been split off, and the
+        // device does not know who was around before it started.
         let removed_at_ms = self.returning.removed_at_ms;
         let has_removed = removed_at_ms.is_some_and(|at_ms| now.mono_ms - at_ms < MISSED_MS);
         let missed: BTreeSet<PeerId> = if looks_for_all || has_removed {
@@ -204,7 +208,7 @@ impl Membership {
             .tries
             .retain(|peer| missed.contains(peer) && is_missed(peer));
         for peer in missed.iter().copied().filter(is_missed) {
-            // In random order, so that not everybody asks the same.
+            // Use a random order, so that not all devices ask the same peer first.
             if !self.returning.tries.contains(peer) {
                 let after_ms = self.rng.random_range(0..200);
                 self.returning.tries.add(peer, now.mono_ms + after_ms);
@@ -225,7 +229,7 @@ impl Membership {
         for peer in tries.take_due(now.mono_ms, free, &mut self.rng) {
             self.compare_with(peer);
         }
-        // Peers that are due already have their turn when another one has answered.
+        // Peers that are already due need no timer. They are asked when another one has answered.
         let next = self.returning.tries.next_ms();
         next.filter(|at_ms| *at_ms > now.mono_ms)
     }

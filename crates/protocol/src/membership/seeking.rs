@@ -1,8 +1,8 @@
-//! Asking for the secrets of epochs that are better than the one in use.
+//! Asks for the secrets of epochs that are better than the one in use.
 //!
-//! Owns whom to ask next: who brought the `Epoch`, then the neighbours, then who began it, then any
-//! device. So the secret spreads like a tree. Must never take a secret that the `Epoch` does not
-//! recognise.
+//! It asks the peer that delivered the `Epoch` first, then the neighbours, then the epoch's author,
+//! and then any device. So the secret spreads along a tree. Must never accept a secret that does
+//! not match the `Epoch`'s check value.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,10 +12,12 @@ use rand::seq::IndexedRandom as _;
 
 use super::{Membership, Question, asking::About, following::LISTENED_MAX};
 
-/// After somebody did not have the secret, the next one is asked so much later: it may be on its way.
+/// The pause before the next peer is asked, after one lacked the secret. The secret may still be on
+/// its way.
 const NEXT_AFTER_MS: u64 = 200;
 
-/// After all were asked, in milliseconds; doubled each time up to the greatest.
+/// The pause after all peers have been asked, in milliseconds. It doubles each round, up to the
+/// maximum.
 const ROUND_AFTER_MS: u64 = 1_000;
 const ROUND_AFTER_MS_MAX: u64 = 60_000;
 
@@ -23,9 +25,10 @@ const ROUND_AFTER_MS_MAX: u64 = 60_000;
 #[derive(Debug, Default)]
 pub(super) struct Seeking {
     wanted: BTreeMap<EventId, Seek>,
-    /// Who delivered which statement. Only those of wanted epochs are kept.
+    /// The peer that delivered each statement. Only the statements of wanted epochs are kept.
     bringers: BTreeMap<EventId, PeerId>,
-    /// Since when members answer that they do not have the secret of any good epoch.
+    /// The time since which members have been answering that they lack the secret of any valid
+    /// epoch.
     in_vain_since_ms: Option<u64>,
 }
 
@@ -93,7 +96,7 @@ impl Membership {
         next.filter(|at_ms| *at_ms > now.mono_ms).min()
     }
 
-    /// The next one to ask.
+    /// Returns the next peer to ask for an epoch's secret.
     fn who_may_know(&mut self, epoch: EventId) -> Option<PeerId> {
         let tried = &self.seeking.wanted.get(&epoch)?.tried;
         let me = self.me.endpoint;
@@ -122,7 +125,8 @@ impl Membership {
         others.choose(&mut self.rng).copied()
     }
 
-    /// A member told a secret. Returns whether it is the right one.
+    /// Checks a secret that a member has sent, and stores it if it is right. Returns whether it
+    /// was.
     pub(super) fn told_secret(&mut self, epoch: EventId, secret: EpochSecret) -> bool {
         let mut good = self.state.epochs.iter();
         let is_right = |good: &kukuri_domain::roster::GoodEpoch| good.check == secret.check();
@@ -135,7 +139,8 @@ impl Membership {
         is_right
     }
 
-    /// Somebody did not tell a secret; `is_member` if they know this device and do not have it.
+    /// Records that a peer did not send a secret. `is_member` means that the peer knows this
+    /// device, but lacks the secret.
     pub(super) fn not_told_secret(&mut self, epoch: EventId, is_member: bool, now: Now) {
         if let Some(seek) = self.seeking.wanted.get_mut(&epoch) {
             seek.at_ms = now.mono_ms + NEXT_AFTER_MS;

@@ -33,7 +33,7 @@ pub enum Standing {
 }
 
 impl Standing {
-    /// What a refused admission means.
+    /// Converts the refusal of an admission into a standing.
     pub fn refused(reason: GroupRefusal) -> Self {
         match reason {
             GroupRefusal::Ended => Self::InviteEnded,

@@ -1,22 +1,23 @@
-//! Peers who are asked again and again, with longer and longer pauses.
+//! Schedules retries to peers, with growing pauses.
 //!
-//! Owns when each one's turn is. Must never give up on one: half of a network may be away for days.
+//! Must never give up on a peer, because half of a network may be away for days.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::PeerId;
 use rand::{Rng, RngExt as _};
 
-/// Pauses between two tries, in milliseconds. The last one stays.
+/// The pauses between two tries, in milliseconds. The last one repeats.
 const PAUSES_MS: [u64; 5] = [5_000, 10_000, 20_000, 40_000, 60_000];
 
-/// The same for somebody who waits to be let in, and whose peers may only have to be looked up.
+/// The pauses for a device that waits to be admitted, whose peers may only need to be looked up.
 const EAGER_PAUSES_MS: [u64; 6] = [500, 1_000, 2_000, 5_000, 20_000, 60_000];
 
-/// The same for peers who may be gone for ever.
+/// The pauses for peers who may be gone for ever.
 const PATIENT_PAUSES_MS: [u64; 7] = [5_000, 10_000, 20_000, 40_000, 60_000, 120_000, 300_000];
 
-/// Their last pause is at least so long for each of them, so that many cost no more than a few.
+/// The least that each such peer adds to the last pause, so that many peers cost no more than a
+/// few.
 const PATIENT_PAUSE_PER_PEER_MS: u64 = 60_000;
 
 /// When the network has changed, all peers are tried within this time, in milliseconds.
@@ -47,7 +48,7 @@ struct Try {
 }
 
 impl Tries {
-    /// Peers for whom somebody waits.
+    /// Creates a schedule with short pauses, for peers whose answer the user is waiting for.
     pub(super) fn eager() -> Self {
         Self {
             pauses_ms: &EAGER_PAUSES_MS,
@@ -55,7 +56,7 @@ impl Tries {
         }
     }
 
-    /// Peers who are sought for months.
+    /// Creates a schedule with long pauses, for peers who may be sought for months.
     pub(super) fn patient() -> Self {
         Self {
             pauses_ms: &PATIENT_PAUSES_MS,
@@ -82,7 +83,7 @@ impl Tries {
         self.peers.keys().copied()
     }
 
-    /// Gives a peer a turn at this time, if it would have a later one.
+    /// Moves a peer's next try forward to this time, and adds the peer if it is missing.
     pub(super) fn hurry(&mut self, peer: PeerId, at_ms: u64) {
         self.add(peer, at_ms);
         if let Some(next) = self.peers.get_mut(&peer) {
@@ -95,7 +96,7 @@ impl Tries {
         self.peers.insert(peer, Try { count: 0, at_ms });
     }
 
-    /// Tries all of them anew, the first time soon: the network has changed.
+    /// Resets the pauses of all peers and tries each soon, because the network has changed.
     pub(super) fn begin_anew(&mut self, now_ms: u64, rng: &mut impl Rng) {
         for next in self.peers.values_mut() {
             let at_ms = now_ms + rng.random_range(0..ANEW_WITHIN_MS);
@@ -103,13 +104,14 @@ impl Tries {
         }
     }
 
-    /// Whose turn it is. Their next one comes after a pause, which is up to a quarter shorter: those
-    /// who lost each other at the same time do not all try at the same time.
+    /// Returns up to `most` peers that are due, and schedules their next try. Each pause is
+    /// shortened at random by up to a quarter, so that devices that lost each other at the same
+    /// moment do not retry in step.
     pub(super) fn take_due(&mut self, now_ms: u64, most: usize, rng: &mut impl Rng) -> Vec<PeerId> {
         self.take_due_except(&BTreeSet::new(), now_ms, most, rng)
     }
 
-    /// The same without the `busy` peers, who keep their turn.
+    /// Like `take_due`, but skips the `busy` peers, who stay due.
     pub(super) fn take_due_except(
         &mut self,
         busy: &BTreeSet<PeerId>,
@@ -134,7 +136,7 @@ impl Tries {
         self.next_ms_except(&BTreeSet::new())
     }
 
-    /// When the next turn of a peer is that is not `busy`.
+    /// Returns the time of the next try of a peer that is not `busy`.
     pub(super) fn next_ms_except(&self, busy: &BTreeSet<PeerId>) -> Option<u64> {
         let idle = self.peers.iter().filter(|(peer, _)| !busy.contains(peer));
         idle.map(|(_, next)| next.at_ms).min()

@@ -1,12 +1,13 @@
-//! Members who cannot find this device, because their logs may not name it.
+//! Seeks the members who cannot find this device, because their logs may not name it.
 //!
-//! A member who was offline may know a person only by the device that has been lost since, and would stay
-//! with its thief. A device from a backup may be in with a log that nobody else has. So a device that was
-//! restored, or that adds or puts out another, dials them until it has compared logs, also after a restart.
-//! While it calls, it adds every device that it learns of. The list outlasts the calls.
+//! A member who was offline may know a person only by a device that has since been lost, and would
+//! stay connected to its thief. A restored device may have its access through a log that nobody
+//! else has. So a device that was restored, or that adds or removes another, dials the members
+//! until it has compared logs with each, even across restarts. While it is calling, it adds every
+//! device that it learns of. The list outlasts the calls.
 //!
-//! A newcomer does the same without haste: a member who is away may come back when nobody is left whom her
-//! log names.
+//! A newcomer does the same more slowly, because an absent member may return when nobody whom their
+//! log names is left.
 
 use kukuri_domain::{Now, PeerId};
 use kukuri_ports::{RecordKey, Records};
@@ -17,7 +18,7 @@ use crate::safeguard::Safeguard;
 /// The endpoints that this device seeks until it has compared logs with them.
 const UNMET: RecordKey<Vec<PeerId>> = records::make_key("membership/unmet");
 
-/// Comparisons that may be under way when another one is begun.
+/// The most comparisons of logs that may be running when another one begins.
 const ASKED_AT_ONCE_MAX: usize = 8;
 
 /// Time between a newcomer's first tries of two devices, in milliseconds.
@@ -45,7 +46,7 @@ impl Membership {
         self.seek(Vec::from_iter(places.map(|place| place.endpoint)), now);
     }
 
-    /// Seeks all devices one after another. This one has just been let in.
+    /// Seeks all devices one after another, because this device has just been admitted.
     pub(super) fn seek_as_newcomer(&mut self, now: Now) {
         if !Safeguard::SeekAsNewcomer.is_on() {
             return;
@@ -76,7 +77,7 @@ impl Membership {
         {
             self.compare_with(peer);
         }
-        // Peers that are due already have their turn when another one has answered.
+        // Peers that are already due need no timer. They are asked when another one has answered.
         let next_ms = self.unmet.next_ms_except(&busy);
         next_ms.filter(|at_ms| *at_ms > now.mono_ms)
     }

@@ -1,12 +1,14 @@
-//! Which other people know that this person has lost a device.
+//! Finds out which other people know that this person has lost a device.
 //!
-//! A witness is another person's device that answered a comparison of logs after the loss, and whose answer
-//! listed every statement that takes out a device or a key of this person. So it has those, and this device
-//! has all that it knew. Must never count what was only sent.
+//! A witness is another person's device that answered a comparison of logs after the loss, and
+//! whose answer listed every statement that removes a device or a key of this person. So the
+//! witness has those statements, and this device has everything that the witness knew. Must never
+//! count a statement that was only sent.
 //!
-//! After a theft that is not enough, because one device that has missed a removal or a revocation can serve the thief
-//! or let him back in. The search is then *of every device*: each other device that is in must list every taking and
-//! every revocation, and the search does not end by itself.
+//! After a theft that is not enough, because a single device that has missed a removal or a
+//! revocation can serve the thief or readmit them. The search is then *of every device*: each other
+//! member's device must list every removal and every revocation, and the search does not end by
+//! itself.
 
 use std::{
     collections::{BTreeSet, HashSet},
@@ -33,17 +35,17 @@ pub const UNHEARD_MS: u64 = 30 * 24 * 60 * 60_000;
 /// The time that a peer gets to store new statements before it is asked, in milliseconds.
 const ASK_AFTER_MS: u64 = 200;
 
-/// Comparisons that may be under way when another one is begun.
+/// The most comparisons of logs that may be running when another one begins.
 const ASKED_AT_ONCE_MAX: usize = 8;
 
-/// Who has heard of the loss of this person's devices.
+/// The progress of the search for witnesses of this person's lost devices.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Witnessed {
     /// The lost devices.
     pub devices: BTreeSet<DeviceId>,
     /// The statements that a witness has.
     pub statements: BTreeSet<EventId>,
-    /// The other people who have a witness with a place.
+    /// The other people who have a witness with access.
     pub people: BTreeSet<AuthorId>,
     /// The witnesses of a search of every device. `None` if the search is the usual one.
     pub of_every_device: Option<BTreeSet<PeerId>>,
@@ -57,7 +59,7 @@ pub(super) struct Witnesses {
     /// The log may have statements that the record lacks.
     is_stale: bool,
     tries: Tries,
-    /// The peers that were asked again at once. The next time they wait for their turn.
+    /// The peers that have already had one immediate retry. From now on they wait for their turn.
     hurried: BTreeSet<PeerId>,
 }
 
@@ -88,18 +90,18 @@ impl Witnesses {
         }
     }
 
-    /// The log has more than before.
+    /// Records that the log has grown.
     pub(super) fn look_anew(&mut self) {
         self.is_stale = true;
     }
 }
 
 impl Membership {
-    /// Who has heard of the lost devices.
+    /// Returns who has heard of the lost devices.
     pub fn witnessed(&self) -> Witnessed {
         let record = &self.witnesses.record;
         let current_peers = || {
-            // The log may have a taking that the search has yet to ask about.
+            // Count no witness if the log has a removal that the search has not asked about yet.
             if self.statements_to_hear().is_subset(&record.statements) {
                 record.peers.clone()
             } else {
@@ -162,8 +164,8 @@ impl Membership {
         }
     }
 
-    /// Whether `held` has the statements of the search with all that they know. A statement that waits for its parents
-    /// is listed too, and does not count there yet.
+    /// Returns whether `held` has the statements of the search and all their ancestors. A peer also
+    /// lists a statement that waits for its parents, although it does not apply it yet.
     fn is_all_held(&self, held: &[EventId]) -> bool {
         let held: HashSet<&EventId> = held.iter().collect();
         let mut visited = HashSet::new();
@@ -192,7 +194,8 @@ impl Membership {
             .filter(|endpoint| *endpoint != self.me.endpoint)
     }
 
-    /// Dials the devices that are no witnesses. The usual search needs only one of each person.
+    /// Dials the devices that are not witnesses yet. The usual search needs only one device of each
+    /// person.
     pub(super) fn seek_witnesses(&mut self, now: Now) -> Option<u64> {
         self.review_witnesses(now);
         let record = &self.witnesses.record;
@@ -223,7 +226,7 @@ impl Membership {
         }
         let due = tries.take_due_except(&busy, now.mono_ms, free, &mut self.rng);
         busy.extend(&due);
-        // Peers that are due already have their turn when another one has answered.
+        // Peers that are already due need no timer. They are asked when another one has answered.
         let next_ms = tries.next_ms_except(&busy);
         for peer in due {
             self.compare_with(peer);
@@ -231,7 +234,7 @@ impl Membership {
         next_ms.filter(|at_ms| *at_ms > now.mono_ms)
     }
 
-    /// Begins again if there is a further statement to hear.
+    /// Restarts the search if there is a new statement that witnesses must have.
     fn review_witnesses(&mut self, now: Now) {
         if !mem::take(&mut self.witnesses.is_stale) || self.witnesses.record.devices.is_empty() {
             return;
@@ -264,7 +267,7 @@ impl Membership {
         ids
     }
 
-    /// The statements that take out a device or a member key of this person.
+    /// Returns the statements that remove a device or a member key of this person.
     fn own_takings(&self) -> BTreeSet<EventId> {
         let statements = || self.log.iter().flat_map(Log::statements);
         let joins = statements().filter(

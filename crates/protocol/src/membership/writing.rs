@@ -1,7 +1,8 @@
-//! Own statements: each knows all that this device has, unless the user says otherwise.
+//! Writes this device's own statements. Each builds on the whole log, unless the command names
+//! other parents.
 //!
-//! Owns how one is signed, enters the log and is put on its way. Must never let out one that did not
-//! enter the own log.
+//! Signs a statement, adds it to the log, and queues it for the disk and for broadcast. Must never
+//! send a statement that the own log has refused.
 
 use kukuri_domain::{
     EventId, Now, VerifiedEvent,
@@ -69,14 +70,14 @@ impl Membership {
         self.log.as_ref()?.statements().last().map(Statement::id)
     }
 
-    /// Puts an own statement into the log, and on its way to the disk and to the others.
+    /// Adds an own statement to the log, and queues it for the disk and for broadcast.
     pub(super) fn take_own(&mut self, event: VerifiedEvent) -> Result<EventId, Refused> {
         let id = event.id();
         let statement = Statement::read(&event, self.group).map_err(|_| Refused::Full)?;
         let log = self.log.as_mut().ok_or(Refused::NotAMember)?;
         let entered = log.add_all([statement]);
         if !log.contains(id) {
-            // It wrote as much as one key may, or does not know what it builds on.
+            // The key has used up its quota, or a parent of the statement is missing.
             return Err(Refused::Full);
         }
         self.ledger.add(&event);

@@ -13,13 +13,13 @@ const RESTART_AFTER_MS: u64 = 500;
 
 #[derive(Debug, Default)]
 pub(super) struct Lease {
-    /// The longest that one frame counts.
+    /// The longest time for which one frame is valid.
     lasts_ms: u16,
     /// Least time between two frames while the state lasts. The next one comes before the last has run out.
     extend_after_ms: u64,
     /// When this user's state ends.
     ends_ms: u64,
-    /// What the others believe of that.
+    /// The end that was last sent to the others.
     sent_end_ms: u64,
     sent_at_ms: Option<u64>,
     /// The last frame of each device, and when its state ends.
@@ -89,7 +89,7 @@ impl Lease {
                     at_ms + RESTART_AFTER_MS
                 }
             }
-            // The first frame and a stop go at once.
+            // Send the first frame, and a stop, at once.
             _ => 0,
         })
     }
