@@ -70,7 +70,6 @@ impl Lines {
 /// `cargo xtask coverage`: runs the ordinary tests and prints the coverage of each crate.
 ///
 /// # Errors
-///
 /// When a test fails, the counters cannot be read, or a crate is below `min` percent.
 pub fn run(workspace: &Workspace, min: Option<f64>) -> anyhow::Result<()> {
     let objects = build(workspace)?;
@@ -82,7 +81,6 @@ pub fn run(workspace: &Workspace, min: Option<f64>) -> anyhow::Result<()> {
 /// the gate, and just they are repeated.
 ///
 /// # Errors
-///
 /// When a test fails, the counters cannot be read, or a layer is below the gate.
 pub fn test(workspace: &Workspace, only: &[String]) -> anyhow::Result<()> {
     if !only.is_empty() || !built::IS_LINUX {
@@ -104,7 +102,6 @@ pub fn test(workspace: &Workspace, only: &[String]) -> anyhow::Result<()> {
 /// Runs the system tests with these marks, and keeps their counters for [`test_each_crate`].
 ///
 /// # Errors
-///
 /// When a test fails.
 pub fn test_counted(run: &Run<'_>, marks: &[&str]) -> anyhow::Result<()> {
     count_marked(run, marks, run.only)
@@ -114,7 +111,6 @@ pub fn test_counted(run: &Run<'_>, marks: &[&str]) -> anyhow::Result<()> {
 /// that have not run in full with this build.
 ///
 /// # Errors
-///
 /// When a test fails, the counters cannot be read, or a crate is below the gate.
 pub fn test_each_crate(run: &Run<'_>) -> anyhow::Result<()> {
     let workspace = run.workspace;

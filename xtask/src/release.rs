@@ -63,7 +63,6 @@ fn optimised_cargo(workspace: &Workspace, verb: &[&str]) -> Command {
 /// Runs cargo in a workspace beside the main one, with the main one's target folder.
 ///
 /// # Errors
-///
 /// When cargo fails.
 pub fn cargo_in(workspace: &Workspace, folder: &str, args: &[&str]) -> anyhow::Result<()> {
     let mut command = workspace.cargo_with(args);
@@ -75,7 +74,6 @@ pub fn cargo_in(workspace: &Workspace, folder: &str, args: &[&str]) -> anyhow::R
 /// Runs every scenario and fault of the lab with the `kukuri` of the packages.
 ///
 /// # Errors
-///
 /// When a build or a scenario fails.
 pub fn long_lab(run: &Run<'_>) -> anyhow::Result<()> {
     let workspace = run.workspace;
@@ -105,7 +103,6 @@ pub fn long_lab(run: &Run<'_>) -> anyhow::Result<()> {
 /// Compiles its examples against today's library.
 ///
 /// # Errors
-///
 /// When a commit is not in the repository, a build fails, or the programs disagree.
 pub fn versions(run: &Run<'_>) -> anyhow::Result<()> {
     let workspace = run.workspace;

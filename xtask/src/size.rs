@@ -23,7 +23,6 @@ const LEFT_OUT: [&str; 4] = [
 /// Prints the lines of each part, and their sum.
 ///
 /// # Errors
-///
 /// When a folder or a file cannot be read.
 pub fn run(workspace: &Workspace) -> anyhow::Result<()> {
     let parts = measure(workspace.root())?;

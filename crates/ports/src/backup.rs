@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{GroupSecret, SecretBytes};
 
-/// What a backup holds beside the database and the files.
+/// The contents of a backup beside the database and the files.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BackupContents {
     /// When it was made.
@@ -27,10 +27,11 @@ pub struct BackupGroup {
     pub secrets: Vec<GroupSecret>,
 }
 
-/// What the passphrase of a backup gives. It seals backups that the passphrase opens.
+/// The key that is derived from a backup's passphrase. Backups sealed with it open with that
+/// passphrase.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BackupKey {
-    /// How it was derived.
+    /// The parameters with which it was derived.
     pub params: KeyParams,
     /// The key.
     pub secret: SecretBytes,

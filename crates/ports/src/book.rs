@@ -26,7 +26,8 @@ pub struct JoinedTopic {
 }
 
 impl JoinedTopic {
-    /// When it was joined, unless the clock was ahead then. Earlier posts are history.
+    /// Returns the time before which posts count as history. That is when the topic was joined, or
+    /// 0 if the clock was ahead then.
     pub fn history_end(&self, now: UnixMs) -> UnixMs {
         if self.joined_at.is_ahead_of(now) {
             UnixMs(0)
@@ -61,7 +62,7 @@ impl JoinedTopic {
 /// A peer that was a member of a topic before.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct KnownPeer {
-    /// Who.
+    /// The peer's id.
     pub peer: PeerId,
     /// Where it was reached, latest first.
     pub addresses: Vec<PeerAddress>,
@@ -98,13 +99,16 @@ pub fn changes_revision(event: &VerifiedEvent) -> bool {
 /// Topics and peers of one profile.
 #[async_trait]
 pub trait TopicBook: Send + Sync {
-    /// A number that tells a caller, without a read, whether what it has read earlier is still true.
+    /// Returns a revision number, by which a caller can tell without a read whether its cached data
+    /// is still valid.
     ///
-    /// It changes when a topic is joined, left, renamed or erased, with each [`GroupChange`], when entries are
-    /// withdrawn or transferred, and with each commit that [`changes_revision`]. Other commits and receipts leave it
-    /// as it is. It need not change with the profile's records, or when a write that has lost its key is removed.
+    /// It changes when a topic is joined, left, renamed or erased, with each [`GroupChange`], when
+    /// entries are withdrawn or transferred, and with each commit that [`changes_revision`]. Other
+    /// commits and receipts leave it as it is. It need not change with the profile's records, or
+    /// when a write that has lost its key is removed.
     ///
-    /// It is `None` while nothing may be cached: such a change is under way, or another process may write.
+    /// It is `None` while nothing may be cached: such a change is under way, or another process may
+    /// write.
     fn revision(&self) -> Option<u64> {
         None
     }
@@ -128,7 +132,7 @@ pub trait TopicBook: Send + Sync {
     /// [`StoreError`].
     async fn list_joined(&self) -> Result<Vec<JoinedTopic>, StoreError>;
 
-    /// One of them; `None` if it is not joined, or not any more.
+    /// Returns one joined topic, or `None` if it is not joined.
     ///
     /// # Errors
     /// [`StoreError`].
@@ -156,11 +160,13 @@ pub trait TopicBook: Send + Sync {
         Ok(RememberedNames::default())
     }
 
-    /// Records how an attempt to reach `peer` for `topic` ended at `at`. A peer is remembered when
-    /// it was reached, and forgotten when it was not reached for 30 days or failed 20 times in a
-    /// row, or when 200 better ones are known; but only at the moment when another peer of the
-    /// topic is reached, since after a long absence old peers are all there is. The 20 peers that
-    /// were reached last are not forgotten for their age.
+    /// Records how an attempt to reach `peer` for `topic` ended at `at`.
+    ///
+    /// A peer is remembered once it has been reached. It is forgotten after 30 days without
+    /// success, after 20 failures in a row, or when 200 better peers are known. That happens only
+    /// at the moment when another peer of the topic is reached, because after a long absence the
+    /// old peers are the only ones known. The 20 peers that were reached last are never forgotten
+    /// for their age.
     ///
     /// # Errors
     /// [`StoreError`].
@@ -193,20 +199,22 @@ pub trait TopicBook: Send + Sync {
     /// Changes what the profile keeps of a private topic, in one transaction that survives a power
     /// cut. What is there already stays as it is.
     ///
-    /// Statements are events of the topic [`GroupId::local_id`](kukuri_domain::topic::GroupId::local_id):
-    /// [`EventLog`](super::EventLog) has them too, members compare them, and only [`erase`](Self::erase)
-    /// removes them.
+    /// Statements are events of the topic
+    /// [`GroupId::local_id`](kukuri_domain::topic::GroupId::local_id):
+    /// [`EventLog`](super::EventLog) has them too, members compare them, and only
+    /// [`erase`](Self::erase) removes them.
     ///
-    /// Returns whether events left the topic or came back, because their authors did.
+    /// Returns whether events were set aside or brought back, because their authors were shut out
+    /// or let in.
     ///
     /// # Errors
     /// [`StoreError`]; then nothing has changed. It is [`StoreError::Other`] if a statement is not
     /// genuine, or if a secret comes without the statement to which it belongs.
     async fn change_group(&self, change: GroupChange) -> Result<bool, StoreError>;
 
-    /// What the profile keeps of private topics, also of those that it left. Statements come in the
-    /// order in which [`change_group`](Self::change_group) stored them, so parents come first. An event
-    /// that was only given to [`EventLog`](super::EventLog) is not among them.
+    /// Returns the stored state of all private topics, including those that were left. Statements
+    /// come in the order in which [`change_group`](Self::change_group) stored them, so parents come
+    /// first. An event that was only given to [`EventLog`](super::EventLog) is not among them.
     ///
     /// # Errors
     /// [`StoreError`].

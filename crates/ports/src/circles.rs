@@ -10,16 +10,17 @@ use kukuri_domain::{AuthorId, TopicId, TopicKeys, TopicName, circle::Circle};
 
 use crate::{EventLog, FileUse, RecordChanges, RecordKey, StoreError, TopicBook};
 
-/// Before a plain topic's id in [`founders_record`].
+/// The prefix of [`founders_record`], which a plain topic's id follows.
 const FOUNDERS: &str = "circles/founders/";
 
-/// Before a plain topic's id in [`circle_record`].
+/// The prefix of [`circle_record`], which a plain topic's id follows.
 const CIRCLE: &str = "circles/circle/";
 
-/// Each founder that a plain topic had, with the id of the circle topic, the latest last.
+/// Each founder that the user has chosen for a plain topic, with the id of their circle topic, in
+/// the order of choice.
 pub type Circles = Vec<(AuthorId, TopicId)>;
 
-/// The keys of a circle, each with whether it is a host's.
+/// The keys of a community's approved people, each with whether the person is a moderator.
 pub type CircleWriters = BTreeMap<AuthorId, bool>;
 
 /// The record of a plain topic's [`Circles`].
@@ -37,7 +38,8 @@ pub fn founders_record(plain: TopicId) -> RecordKey<Circles> {
     .expendable()
 }
 
-/// The topics that hold the posts of these circles, and those that have moved aside.
+/// Returns the ids of these circle topics, and of the topics that hold the events set aside from
+/// them.
 pub fn topics_of_circles(circles: Circles) -> Vec<TopicId> {
     let ids = circles.into_iter().map(|(_, circle)| circle);
     ids.flat_map(|id| [id, id.aside()]).collect()
@@ -75,9 +77,9 @@ pub fn copied_record(plain: TopicId) -> RecordKey<CircleWriters> {
 /// The founders that the user has chosen for one public topic.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Founders {
-    /// The present one.
+    /// The current founder.
     pub chosen: Option<AuthorId>,
-    /// The others, the latest last.
+    /// The earlier founders, in the order of choice.
     pub earlier: Vec<AuthorId>,
 }
 
@@ -87,7 +89,8 @@ impl Founders {
     /// # Errors
     /// [`StoreError`].
     pub async fn read(book: &dyn TopicBook, plain: TopicId) -> Result<Self, StoreError> {
-        // The choice is read first: the list has its founder also after a new choice between the two reads.
+        // Read the choice first. The list still contains its founder if the user chooses again
+        // between the two reads.
         let chosen = book.record(circle_record(plain)).await?;
         Ok(Self::from_records(chosen, list_circles(book, plain).await?))
     }
@@ -182,7 +185,7 @@ pub async fn circle_topic(
     book.record(circle_record(plain)).await
 }
 
-/// A founder's circle, by the stored page and labels.
+/// Computes who is approved in a founder's community, from the stored page and labels.
 ///
 /// # Errors
 /// [`StoreError`].
@@ -195,8 +198,9 @@ pub async fn read_circle(
     Ok(Circle::new(name, founder, &store.labels(id).await?))
 }
 
-/// Gives the uses in each chosen circle topic the id of its plain topic, and lists a use in both only once.
-/// `plains` has the plain topic of each such circle topic.
+/// Replaces the id of each chosen circle topic in `uses` with that of its plain topic, and drops
+/// the duplicates of uses that are in both. `plains` maps each such circle topic to its plain
+/// topic.
 pub fn merge_uses(uses: &mut Vec<FileUse>, plains: &BTreeMap<TopicId, TopicId>) {
     if plains.is_empty() {
         return;

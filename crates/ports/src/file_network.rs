@@ -7,8 +7,8 @@ use tokio::sync::mpsc;
 
 use super::NetworkError;
 
-/// Opens and accepts streams on which both sides have proved a topic. What is asked and served there, how
-/// long it may take and how many streams are served is the application's to decide.
+/// Opens and accepts streams on which both sides have proved that they are in a topic. The
+/// application decides what is requested and served, the time limits, and the number of streams.
 #[async_trait]
 pub trait FileNetwork: Send + Sync {
     /// Opens a stream to a member of a joined topic, over a connection that carries no posts.
@@ -22,19 +22,20 @@ pub trait FileNetwork: Send + Sync {
     /// The streams that members open from now on. Calling it again ends the earlier receiver.
     fn accept_files(&self) -> mpsc::Receiver<AcceptedFileStream>;
 
-    /// How a neighbour is reached at this moment; [`Route::Direct`] for anybody else.
+    /// Returns how a neighbour is reached at this moment. For any other peer it returns
+    /// [`Route::Direct`].
     fn route_to(&self, peer: PeerId) -> Route;
 }
 
-/// Who carries the bytes between two nodes.
+/// The path that the bytes take between two nodes.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Route {
-    /// No server.
+    /// A direct connection, without a server.
     #[default]
     Direct,
     /// A relay that one of the two has configured.
     OwnRelay,
-    /// A public relay, which is others' property.
+    /// A public relay, which somebody else operates.
     PublicRelay,
 }
 
@@ -42,7 +43,7 @@ pub enum Route {
 pub struct FileStream {
     /// The peer's frames. They end with the stream, and at the first one that does not decode.
     pub incoming: BoxStream<'static, FileFrame>,
-    /// The own frames.
+    /// The sender of this node's frames.
     pub outgoing: Box<dyn FrameSender>,
 }
 
@@ -55,7 +56,7 @@ pub trait FrameSender: Send + Sync {
     /// [`NetworkError`] once the stream has ended.
     async fn send(&mut self, frame: FileFrame) -> Result<(), NetworkError>;
 
-    /// How the stream runs at this moment.
+    /// Returns the stream's current route.
     fn route(&self) -> Route;
 }
 
@@ -63,7 +64,7 @@ pub trait FrameSender: Send + Sync {
 pub struct AcceptedFileStream {
     /// The topic whose handshake key it has proved. In a private one that may be the key of any joined epoch.
     pub topic: TopicId,
-    /// Who.
+    /// The peer's id.
     pub peer: PeerId,
     /// The stream.
     pub stream: FileStream,

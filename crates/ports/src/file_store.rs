@@ -13,8 +13,9 @@ use thiserror::Error;
 
 use super::{FileKey, PreviewSize, Source};
 
-/// Whole files, parts of files that are being fetched, and previews. A whole file is stored once for all
-/// topics, and never changes. No method needs memory that grows with a file, unless it returns its bytes.
+/// The store of complete files, of parts of files that are being fetched, and of previews. A
+/// complete file is stored once for all topics, and never changes. No method's memory use grows
+/// with a file, unless the method returns its bytes.
 #[async_trait]
 pub trait FileStore: Send + Sync {
     /// The size and the type of a regular file of the user, and up to `head_max` of its first bytes.
@@ -24,8 +25,8 @@ pub trait FileStore: Send + Sync {
     /// [`FileError::Changed`].
     async fn peek(&self, path: &Path, head_max: u64) -> Result<UserFile, FileError>;
 
-    /// Searches a file of the user for a location, whatever its type. Of a large file it searches both ends,
-    /// and the metadata that its container names.
+    /// Searches a user's file of any type for location metadata. In a large file, it searches only
+    /// both ends and the metadata to which the container points.
     ///
     /// # Errors
     /// Those of [`peek`](Self::peek).
@@ -39,7 +40,7 @@ pub trait FileStore: Send + Sync {
     /// [`FileError::DiskFull`].
     async fn stage(&self, source: FileSource) -> Result<Box<dyn StagedFile>, FileError>;
 
-    /// Writes a piece into the part of `key`, which the first write makes.
+    /// Writes a piece into the partial file of `key`. The first write creates that file.
     ///
     /// # Errors
     /// [`FileError::DiskFull`].
@@ -51,31 +52,33 @@ pub trait FileStore: Send + Sync {
     /// [`FileError::Missing`], [`FileError::DiskFull`].
     async fn sync_part(&self, key: FileKey) -> Result<(), FileError>;
 
-    /// Makes a part with all its pieces the whole file. One of several pieces then survives a power cut.
+    /// Turns a partial file that has all its pieces into a complete file. If the file has more than
+    /// one piece, it then survives a power cut.
     ///
     /// # Errors
     /// [`FileError::Missing`], [`FileError::DiskFull`].
     async fn complete(&self, key: FileKey, outline: &Outline) -> Result<(), FileError>;
 
-    /// A piece of the part of `key`. The caller knows that it was written.
+    /// Reads a piece of the partial file of `key`. The caller must know that the piece was written.
     ///
     /// # Errors
     /// [`FileError::Missing`], also if the part is too short.
     async fn read_part(&self, key: FileKey, index: u32) -> Result<Vec<u8>, FileError>;
 
-    /// A piece of a whole file. It is checked only if it is the only one, which a power cut may have damaged.
+    /// Reads a piece of a complete file. Only a file of a single piece is verified, because a power
+    /// cut may have damaged it.
     ///
     /// # Errors
     /// [`FileError::Missing`], also if the file is too short.
     async fn read_piece(&self, file: FileId, index: u32) -> Result<Vec<u8>, FileError>;
 
-    /// The outline of a whole file. One that was lost or damaged is computed anew.
+    /// Returns the outline of a complete file. A lost or damaged outline is computed again.
     ///
     /// # Errors
     /// [`FileError::Missing`], also if the file then turns out to be damaged.
     async fn outline(&self, file: FileId) -> Result<Outline, FileError>;
 
-    /// Checks all bytes of a whole file against its hash, and returns where it lies.
+    /// Checks all bytes of a whole file against its hash, and returns its path.
     ///
     /// # Errors
     /// [`FileError::Missing`], also if it is damaged.
@@ -100,10 +103,10 @@ pub trait FileStore: Send + Sync {
     /// [`FileError::Other`].
     async fn remove_part(&self, key: FileKey) -> Result<(), FileError>;
 
-    /// Where a preview lies, if it is there.
+    /// Returns the path of a preview, if it exists.
     async fn preview(&self, file: FileId, size: PreviewSize) -> Option<PathBuf>;
 
-    /// Stores a preview, whole or not at all, and returns where it lies.
+    /// Stores a preview atomically, and returns its path.
     ///
     /// # Errors
     /// [`FileError::DiskFull`].
@@ -143,7 +146,7 @@ pub trait StagedFile: Send + Sync {
     /// Its hashes.
     fn digest(&self) -> &Digest;
 
-    /// Makes it a whole file.
+    /// Stores it as a complete file.
     ///
     /// # Errors
     /// [`FileError::DiskFull`].
@@ -155,7 +158,8 @@ pub trait StagedFile: Send + Sync {
 pub enum FileSource {
     /// A file of the user, byte for byte.
     Path(PathBuf),
-    /// A file of the user with metadata overwritten, which moves nothing. [`FileStore::examine`] says which.
+    /// A user's file whose metadata is overwritten in place. [`FileStore::examine`] says which
+    /// metadata.
     Cleaned(PathBuf),
     /// Bytes in memory.
     Bytes(Bytes),
@@ -172,10 +176,10 @@ pub struct UserFile {
     pub head: Bytes,
 }
 
-/// What the metadata of a user's file holds.
+/// The result of searching a user's file for metadata.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Examined {
-    /// Whether it says where it was taken.
+    /// Whether the metadata contains a location.
     pub has_location: bool,
     /// What [`FileSource::Cleaned`] leaves out. [`Cleaning::None`] if a location would stay.
     pub cleaning: Cleaning,
@@ -195,7 +199,7 @@ pub enum Cleaning {
     Metadata,
 }
 
-/// What a store holds, in any order.
+/// The files in a store, in any order.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct StoredFiles {
     /// The whole files.
@@ -204,7 +208,7 @@ pub struct StoredFiles {
     pub parts: Vec<FileKey>,
 }
 
-/// Why a store did not do what was asked.
+/// An error of the file store.
 #[derive(Debug, Error)]
 pub enum FileError {
     /// The user's file cannot be read.

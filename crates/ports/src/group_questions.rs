@@ -1,7 +1,8 @@
-//! What devices of a private topic ask each other, with or without a common epoch.
+//! The questions that the devices of a private topic ask each other, with or without a common
+//! epoch.
 //!
-//! Owns the questions and the answers, and what one log lacks of another. Must never say who is
-//! served: the taker of the questions decides that by the state of the topic.
+//! Defines the questions and answers, and computes the difference between two membership logs. Must
+//! never decide who is served; the receiver of a question decides that from the topic's state.
 
 use std::{collections::HashSet, sync::Arc};
 
@@ -16,12 +17,13 @@ use super::NetworkError;
 pub struct GroupLog {
     /// The log, parents first.
     pub statements: Arc<[SignedEvent]>,
-    /// Statements that are not in the log and count as held, so that nobody gives them again.
+    /// Statements that this side has rejected. They count as held, so that no peer sends them
+    /// again.
     pub refused: Arc<[EventId]>,
 }
 
 impl GroupLog {
-    /// A log that refused nothing.
+    /// Creates a log without rejected statements.
     pub fn new(statements: Vec<SignedEvent>) -> Self {
         Self {
             statements: statements.into(),
@@ -29,13 +31,13 @@ impl GroupLog {
         }
     }
 
-    /// Everything that counts as held.
+    /// Returns the ids of all statements that count as held, including the rejected ones.
     pub fn ids(&self) -> impl Iterator<Item = EventId> {
         let statements = self.statements.iter().map(SignedEvent::id);
         statements.chain(self.refused.iter().copied())
     }
 
-    /// The statements that somebody who holds `theirs` lacks, parents first.
+    /// Returns the statements that a peer who holds `theirs` lacks, parents first.
     pub fn beyond(&self, theirs: &HashSet<EventId>) -> impl Iterator<Item = &SignedEvent> {
         let statements = self.statements.iter();
         statements.filter(|statement| !theirs.contains(&statement.id()))
@@ -49,35 +51,35 @@ impl GroupLog {
     }
 }
 
-/// What is asked of a device of the topic. All but `Key` end with equal logs.
+/// A question to a device of the topic. All but `Key` end with both sides having the same log.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum GroupQuestion {
-    /// To compare this log.
+    /// Asks to compare logs.
     Log(GroupLog),
-    /// To look at this log first: it may say that the asker has a place, and the other device may
-    /// not have heard of that.
+    /// Asks the device to read this log before it decides. The log may prove that the asker has
+    /// access, which the other device may not know yet.
     Show(GroupLog),
-    /// To let the asker in by this `Join`, the only statement that it has.
+    /// Asks to be admitted with this `Join`, which is the only statement that the asker has.
     Enter(SignedEvent),
-    /// The secret of the epoch that this `Epoch` began.
+    /// Asks for the secret of the epoch that this `Epoch` began.
     Key(EventId),
 }
 
 /// The answer to a [`GroupQuestion`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum GroupAnswer {
-    /// To all but `Key`.
+    /// The answer to every question but `Key`.
     Log {
         /// The statements that the asker lacked, unverified, parents first.
         lacked: Vec<SignedEvent>,
         /// Whether each side now has what the other one had. If not, ask again.
         is_complete: bool,
     },
-    /// To `Key`. Whether it is the secret of that epoch is not checked yet.
+    /// The answer to `Key`. The caller must still check that it is the secret of that epoch.
     Key(EpochSecret),
 }
 
-/// Why there is no answer.
+/// The reason why a question got no answer.
 #[derive(Debug, Error)]
 pub enum GroupError {
     /// The device does not serve the question.
@@ -91,41 +93,41 @@ pub enum GroupError {
 /// A question of another device, to be decided.
 #[derive(Debug)]
 pub struct IncomingQuestion {
-    /// Who asks. It has proved that it knows the group id, and no more than that.
+    /// The asker. It has proved only that it knows the group id.
     pub peer: PeerId,
-    /// For what.
+    /// The question.
     pub asked: GroupAsked,
-    /// Where the decision goes. Dropping it refuses as [`GroupRefusal::Unknown`].
+    /// The channel for the decision. Dropping it refuses as [`GroupRefusal::Unknown`].
     pub reply: oneshot::Sender<GroupReply>,
 }
 
-/// What another device asks for.
+/// A question as the receiving device sees it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum GroupAsked {
-    /// To compare logs.
+    /// The peer asks to compare logs.
     Log,
-    /// To look at its log first: these statements, unverified.
+    /// The peer asks this device to read these unverified statements before it decides.
     Show(Vec<SignedEvent>),
-    /// To be let in by this `Join`, unverified.
+    /// The peer asks to be admitted with this unverified `Join`.
     Enter(SignedEvent),
-    /// The secret of the epoch that this `Epoch` began.
+    /// The peer asks for the secret of the epoch that this `Epoch` began.
     Key(EventId),
 }
 
 /// The decision about a [`IncomingQuestion`].
 #[derive(Debug)]
 pub enum GroupReply {
-    /// It is not served. The asker hears [`GroupRefusal::Unknown`] a second after its question, as
-    /// it would from a device that does not know the topic.
+    /// Refuses the question. The asker receives [`GroupRefusal::Unknown`] only a second after its
+    /// question, as it would from a device that does not know the topic.
     Refuse(GroupRefusal),
-    /// It is served with the log, for all but `Key`.
+    /// Answers with the log. This suits every question but `Key`.
     Log {
-        /// The log, with what the asker has just shown.
+        /// The log, including the statements that the asker has just shown.
         log: GroupLog,
         /// Gets the statements that the log lacked, unverified, parents first.
         learned: oneshot::Sender<Vec<SignedEvent>>,
     },
-    /// It is served with the secret, for `Key`.
+    /// Answers `Key` with the secret.
     Key(EpochSecret),
 }
 

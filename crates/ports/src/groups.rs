@@ -1,6 +1,7 @@
-//! Private topics as the profile keeps them: the statements, their secrets, and local records.
+//! The stored state of private topics: their statements, secrets and local records.
 //!
-//! Owns what one transaction changes. A statement and the secret that it needs are never apart.
+//! Defines what one transaction changes. A statement and the secret that it needs are always stored
+//! together.
 
 use kukuri_domain::{
     AuthorId, EventId, SignedEvent, TopicName,
@@ -11,10 +12,10 @@ use kukuri_domain::{
 
 use super::{JoinedTopic, RecordChanges, Records, SecretBytes};
 
-/// Which secret of a private topic.
+/// The name of a private topic's secret.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum GroupSecretName {
-    /// Of the epoch that this `Epoch` began.
+    /// The secret of the epoch that this `Epoch` began.
     Epoch(EventId),
     /// The owner key.
     Owner,
@@ -25,12 +26,12 @@ pub enum GroupSecretName {
 }
 
 impl GroupSecretName {
-    /// The statement to which the secret belongs, where there has to be one: without it nobody
-    /// could tell what the secret is for.
+    /// Returns the statement that must be stored with the secret, if any. Without it, nobody could
+    /// tell what the secret is for.
     pub fn statement(&self, group: GroupId) -> Option<EventId> {
         match self {
             Self::Epoch(epoch) => Some(*epoch),
-            // The owner key signed what founds the topic.
+            // The owner key signed the topic's `Found` statement.
             Self::Owner => Some(EventId(group.0)),
             // A person who was only invited knows no statement yet.
             Self::Member(_) | Self::Ticket(_) => None,
@@ -41,9 +42,9 @@ impl GroupSecretName {
 /// A secret of a private topic.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct GroupSecret {
-    /// Which one.
+    /// The secret's name.
     pub name: GroupSecretName,
-    /// What it is.
+    /// The secret itself.
     pub bytes: SecretBytes,
 }
 
@@ -67,10 +68,11 @@ pub struct GroupChange {
     pub learned: Vec<GroupSecret>,
     /// Secrets to delete for good, before others are added.
     pub forgotten: Vec<GroupSecretName>,
-    /// People who never came in, as the statements say now. Their events leave the topic, also those
-    /// that arrive later.
+    /// People who, by the current statements, were never members. Their events are set aside,
+    /// including those that arrive later.
     pub shut_out: Vec<AuthorId>,
-    /// People who came in, as the statements say now. Events that left the topic come back.
+    /// People who, by the current statements, are or were members after all. Their events that were
+    /// set aside come back.
     pub let_in: Vec<AuthorId>,
     /// Records of the topic to set or delete.
     pub records: RecordChanges,
@@ -79,7 +81,7 @@ pub struct GroupChange {
 }
 
 impl GroupChange {
-    /// A change of nothing yet.
+    /// Creates an empty change.
     pub fn new(group: GroupId) -> Self {
         Self {
             group,
@@ -93,8 +95,8 @@ impl GroupChange {
         }
     }
 
-    /// The statements to which its secrets belong and that it does not bring. The topic has to
-    /// hold them already.
+    /// Returns the statements that the change's secrets need, and that the change does not include.
+    /// The topic must already hold them.
     pub fn needed(&self) -> Vec<EventId> {
         let names = self.learned.iter().map(|secret| secret.name);
         let needed = names.filter_map(|name| name.statement(self.group));
@@ -128,7 +130,8 @@ impl StoredGroup {
     }
 }
 
-/// The name that the founder gave; `None` while only a ticket says one.
+/// Returns the name with which the topic was founded, or `None` until its `Found` statement is
+/// stored.
 pub fn founded_name(group: &StoredGroup) -> Option<TopicName> {
     // A newcomer stores its `Join` before it has the `Found`.
     let mut statements = group.statements.iter();

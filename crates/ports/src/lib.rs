@@ -96,7 +96,8 @@ pub use vault::{
 /// The cause of an error that no caller can act on.
 pub type Source = Box<dyn StdError + Send + Sync>;
 
-/// The present. Real nodes read the machine's clocks; tests turn the hands themselves.
+/// The source of the current time. Real nodes read the machine's clocks, and tests set the time
+/// themselves.
 pub trait Clock: Send + Sync {
     /// Wall and monotonic time.
     fn now(&self) -> Now;

@@ -1,7 +1,7 @@
-//! Sums that the parts of a node keep for a monitoring system.
+//! The meters that the parts of a node keep for a monitoring system.
 //!
-//! Owns how times are added up. A node has each meter once, whatever the number of its
-//! topics. A meter must never read a clock, run a task, or grow with what it counts.
+//! Owns how durations are aggregated. A node has each meter once, however many topics it has. A
+//! meter must never read a clock, run a task, or grow with what it counts.
 
 use std::{
     sync::{Mutex, PoisonError},
@@ -38,7 +38,7 @@ impl TimeMeter {
 pub struct Times {
     /// The operations in each bucket. The last bucket has those beyond every bound.
     pub counts: [u64; BOUNDS + 1],
-    /// The time of all together.
+    /// The total time of all operations.
     pub sum: Duration,
 }
 

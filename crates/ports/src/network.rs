@@ -15,12 +15,12 @@ use tokio::sync::{mpsc, oneshot};
 use super::{GroupAnswer, GroupError, GroupQuestion, IncomingQuestion, Source};
 use crate::{Reason, RelayView, TrafficView};
 
-/// What happens in a joined topic.
+/// An event of the network in a joined topic.
 #[derive(Debug)]
 pub enum PeerEvent {
     /// A peer became a neighbour.
     NeighborUp {
-        /// Who.
+        /// The peer's id.
         peer: PeerId,
         /// Whether it opened the connection (it dialled us) rather than we.
         inbound: bool,
@@ -31,65 +31,68 @@ pub enum PeerEvent {
     Message {
         /// The neighbour that delivered it.
         from: PeerId,
-        /// Whether it sent it itself, to all or to its neighbours only, and passed nothing on.
+        /// Whether that neighbour is the original sender, rather than a forwarder. The message may
+        /// be for everybody or only for its neighbours.
         is_direct: bool,
         /// The payload.
         payload: Bytes,
     },
     /// A member asks for events over a stream and waits for the answer.
     Request(IncomingSync),
-    /// Messages were lost because they were not taken in time.
+    /// Messages were lost because the receiver did not read them in time.
     Lagged,
-    /// A private topic goes on under these keys; `None` while this device knows none that are good.
-    /// Its neighbours were told as gone before, and are told anew. The engine says so, no network.
+    /// A private topic continues under these keys, or `None` while this device has no valid ones.
+    /// Its neighbours were reported as gone before, and will be reported again. The engine sends
+    /// this event, not the network.
     Epoch(Option<Arc<TopicKeys>>),
-    /// Whether own posts may go out in a private topic; not at first. The engine says so, no network.
+    /// Whether this device may send its own posts in a private topic. At first it may not. The
+    /// engine sends this event, not the network.
     MayTalk(bool),
 }
 
 /// A request of a member, to be answered.
 #[derive(Debug)]
 pub struct IncomingSync {
-    /// Who asks; it has proved the topic's handshake key.
+    /// The asker, who has proved the topic's handshake key.
     pub peer: PeerId,
     /// The peer's clock minus ours, in milliseconds, as its greeting said.
     pub clock_skew_ms: i64,
-    /// What it asks for.
+    /// The request.
     pub request: SyncRequest,
-    /// Where the answer goes. Dropping it refuses the request.
+    /// The channel for the answer. Dropping it refuses the request.
     pub reply: oneshot::Sender<SyncAnswer>,
 }
 
 /// A request of the sync protocol.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum SyncRequest {
-    /// These events.
+    /// Asks for these events.
     Get(Vec<EventId>),
-    /// The newest events, newest first.
+    /// Asks for the newest events, newest first.
     Newest {
-        /// How many at most.
+        /// The most events to return.
         n: u16,
-        /// Only those before this place.
+        /// Return only events before this position.
         before: Option<EventOrder>,
     },
     /// The sender holds these events.
     Receipt(Vec<EventId>),
-    /// The statement whose endpoint this is (`Draft::endpoint`).
+    /// Asks for the signed statement of who owns this endpoint (`Draft::endpoint`).
     Author,
-    /// The set in short, at the cut of the sender's own.
+    /// Sends the summary of the sender's sync set, and asks for the receiver's at the same cut.
     Summary(SetSummary),
     /// The next message of a reconciliation ([`crate::sync_set`]).
     Reconcile {
-        /// Of the sets without what was written before.
+        /// Both sets leave out the events that were written before this time.
         since: UnixMs,
         /// The sender's message.
         message: Vec<u8>,
     },
     /// The sender holds these events, which the receiver lacks.
     Offer {
-        /// Which.
+        /// The ids of the events.
         ids: Vec<EventId>,
-        /// There are more than these.
+        /// Whether the sender has more to offer.
         more: bool,
     },
 }
@@ -97,16 +100,17 @@ pub enum SyncRequest {
 /// The answer to a [`SyncRequest`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum SyncAnswer {
-    /// To `Get`, `Newest` and `Author`; without events to `Receipt` and `Offer`.
+    /// The answer to `Get`, `Newest` and `Author`. It also answers `Receipt` and `Offer`, without
+    /// events.
     Events {
         /// Events, unverified.
         events: Vec<SignedEvent>,
-        /// There is more than fits into one answer.
+        /// Whether there are more events than fit into one answer.
         more: bool,
     },
-    /// To `Summary`, of the same cut and the later of both horizons.
+    /// The answer to `Summary`, at the same cut and from the later of the two horizons.
     Summary(SetSummary),
-    /// To `Reconcile`: the next message.
+    /// The answer to `Reconcile`: the next message.
     Reconciled(Vec<u8>),
 }
 
@@ -124,7 +128,7 @@ impl SyncAnswer {
         }
     }
 
-    /// The events, and whether there are more; none of an answer of another kind.
+    /// Returns the events, and whether there are more. An answer of another kind has no events.
     pub fn into_events(self) -> (Vec<SignedEvent>, bool) {
         match self {
             Self::Events { events, more } => (events, more),
@@ -136,7 +140,7 @@ impl SyncAnswer {
 /// A joined topic. Dropping it leaves the topic.
 #[derive(Debug)]
 pub struct TopicLink {
-    /// What happens, in order.
+    /// The topic's events, in order.
     pub events: mpsc::Receiver<PeerEvent>,
 }
 
@@ -148,14 +152,14 @@ pub enum DialReport {
         /// Addresses at which it answered.
         addresses: Vec<PeerAddress>,
     },
-    /// The peer answers but is not in this topic (learnt by meeting).
+    /// The peer answered the meeting protocol, but is not in this topic.
     NotAMember,
 }
 
 /// The path to a peer.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PeerPath {
-    /// Who.
+    /// The peer's id.
     pub peer: PeerId,
     /// Kind of path in use.
     pub kind: PathKind,
@@ -167,7 +171,7 @@ pub struct PeerPath {
     pub addresses: Vec<PeerAddress>,
 }
 
-/// The node's own place on the network.
+/// The status of this node on the network.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct NetworkStatus {
     /// Local UDP sockets.
@@ -176,9 +180,9 @@ pub struct NetworkStatus {
     pub addresses: Vec<PeerAddress>,
     /// Another process that uses the key of this endpoint, if one was seen.
     pub other_copy: Option<OtherCopy>,
-    /// Where the connection to a relay stands.
+    /// The state of the connection to a relay.
     pub relay: RelayView,
-    /// What the connections carried.
+    /// The traffic of the connections.
     pub traffic: TrafficView,
 }
 
@@ -195,17 +199,17 @@ impl NetworkStatus {
 /// Another process with the endpoint key of this one: a profile that was copied and runs twice.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct OtherCopy {
-    /// Where it is.
+    /// The address of the other process.
     pub address: PeerAddress,
     /// When it was seen last.
     pub seen_at: UnixMs,
 }
 
-/// Each time the machine's network has become another one: interfaces, addresses, routes, or what
-/// lies behind them. It ends when the network is closed.
+/// A stream that yields whenever the machine's network changes: its interfaces, addresses or
+/// routes, or the network behind them. It ends when the network is closed.
 pub type NetworkChanges = BoxStream<'static, ()>;
 
-/// Why the network did not do what was asked.
+/// An error of the network.
 #[derive(Debug, Error)]
 pub enum NetworkError {
     /// The configured port is taken.
@@ -217,25 +221,25 @@ pub enum NetworkError {
     /// The peer cannot be reached.
     #[error("no connection to {}: {reason}", peer.short())]
     Unreachable {
-        /// Who.
+        /// The peer's id.
         peer: PeerId,
-        /// Why.
+        /// The cause.
         reason: Reason,
     },
     /// The peer does not speak the protocol, or broke it.
     #[error("{} broke the protocol: {reason}", peer.short())]
     Protocol {
-        /// Who.
+        /// The peer's id.
         peer: PeerId,
-        /// Why.
+        /// The cause.
         reason: Reason,
     },
     /// The peer does not serve the request.
     #[error("{} refused: {reason}", peer.short())]
     Refused {
-        /// Who.
+        /// The peer's id.
         peer: PeerId,
-        /// In plain words.
+        /// The cause, in plain words.
         reason: String,
     },
     /// The topic is not joined.
@@ -252,7 +256,7 @@ pub enum NetworkError {
     Other(#[source] Source),
 }
 
-/// Why a peer was not dialled: who it is, is known.
+/// Converts the error of a dial. The caller already knows which peer was dialled.
 impl From<NetworkError> for Reason {
     fn from(error: NetworkError) -> Self {
         match error {
@@ -278,8 +282,8 @@ pub trait TopicNetwork: Send + Sync {
     /// This node's endpoint id.
     fn local_peer(&self) -> PeerId;
 
-    /// Joins a topic without dialling anybody. The topic's presence is shown on the LAN from now
-    /// on, and members are answered.
+    /// Joins a topic without dialling anybody. From now on, the node advertises the topic on the
+    /// LAN and answers its members.
     ///
     /// # Errors
     /// [`NetworkError::Closed`].
@@ -291,8 +295,8 @@ pub trait TopicNetwork: Send + Sync {
     /// [`NetworkError::Closed`].
     async fn leave(&self, topic: SwarmId) -> Result<(), NetworkError>;
 
-    /// Connects to a peer and asks it to become a neighbour. With `is_member` false it is first
-    /// asked, by meeting, whether it is in the topic.
+    /// Connects to a peer and asks it to become a neighbour. If `is_member` is false, the meeting
+    /// protocol first checks whether the peer is in the topic.
     ///
     /// # Errors
     /// [`NetworkError::Unreachable`], [`NetworkError::NotJoined`], [`NetworkError::Closed`].
@@ -304,7 +308,7 @@ pub trait TopicNetwork: Send + Sync {
         is_member: bool,
     ) -> Result<DialReport, NetworkError>;
 
-    /// Hands a message to gossip. It is a hint: nobody promises that it arrives.
+    /// Hands a message to gossip. Delivery is not guaranteed.
     ///
     /// # Errors
     /// [`NetworkError::TooLarge`], [`NetworkError::NotJoined`], [`NetworkError::Closed`].
@@ -333,13 +337,13 @@ pub trait TopicNetwork: Send + Sync {
         now: UnixMs,
     ) -> Result<SyncAnswer, NetworkError>;
 
-    /// Answers questions about a private topic from now on, in whatever epoch it is. The receiver
-    /// gets those of peers that know the group id. Dropping it ends that, and so does serving the
-    /// topic again; on a closed network it has ended already.
+    /// Starts serving questions about a private topic, in any epoch. The receiver gets the
+    /// questions of peers that know the group id. Serving ends when the receiver is dropped or the
+    /// topic is served again. On a closed network, the receiver is closed from the start.
     fn serve_group(&self, group: GroupId) -> mpsc::Receiver<IncomingQuestion>;
 
-    /// Tells the network which endpoints have a place in a served topic. It keeps half of its group streams
-    /// for them. A network without such a limit does nothing.
+    /// Tells the network which endpoints have access to a served topic. It keeps half of its group
+    /// streams for them. A network without such a limit does nothing.
     fn set_group_members(&self, _group: GroupId, _endpoints: Arc<BTreeSet<PeerId>>) {}
 
     /// Asks a device of a private topic. The topic need not be joined or served here.
@@ -371,15 +375,17 @@ pub trait TopicNetwork: Send + Sync {
     /// The node's own sockets and addresses.
     async fn status(&self) -> NetworkStatus;
 
-    /// Records where a peer was reached before, for sync requests: dials are told.
+    /// Records the addresses at which a peer was reached before, for use by sync requests. Dials
+    /// get their addresses as an argument.
     fn remember(&self, peer: PeerId, addresses: Vec<PeerAddress>);
 
-    /// Changes of the machine's network, from now on. What the network itself does about them it
-    /// has done already.
+    /// Subscribes to changes of the machine's network. The adapter has already reacted to a change
+    /// when it reports it.
     fn changes(&self) -> NetworkChanges;
 
-    /// Says that the machine may be elsewhere without having noticed (it slept): paths and
-    /// sockets are tried anew. It is no change to [`TopicNetwork::changes`].
+    /// Tells the adapter that the machine may have moved unnoticed, for example while it slept, so
+    /// that it checks its paths and sockets again. This is not reported to
+    /// [`TopicNetwork::changes`].
     async fn renew(&self);
 
     /// Closes every connection, within a second or two.

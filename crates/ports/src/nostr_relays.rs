@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 /// The `limit` of a fetch: twice a device's parcels, for a relay that has not yet deleted the replaced ones.
 pub const FETCHED_PARCELS_MAX: usize = 32;
 
-/// The most characters of a relay's own words that are kept.
+/// The most characters that are kept of a relay's own error text.
 const DETAIL_CHARS_MAX: usize = 200;
 
 /// The id of a `REQ`, unique on its connection.
@@ -146,8 +146,8 @@ impl RelayError {
         Self::Refused { detail }
     }
 
-    /// Whether the relay may be gone only for a moment. After any other error, dialling early would annoy it, or
-    /// change nothing.
+    /// Returns whether the relay may be down only briefly. After any other error, an early redial
+    /// would annoy the relay or change nothing.
     pub fn is_outage(&self) -> bool {
         matches!(self, Self::Unreachable { .. } | Self::Closed | Self::Silent)
     }

@@ -5,18 +5,18 @@ use bytes::Bytes;
 use kukuri_domain::language::Words;
 use serde::{Deserialize, Serialize};
 
-/// Turns any bytes into pictures of our own making. No input makes it panic, or take more than some hundred
-/// megabytes. It decodes at most two pictures at once.
+/// Decodes untrusted bytes and encodes them as new pictures. No input makes it panic, or use more
+/// than a few hundred megabytes. It decodes at most two pictures at once.
 #[async_trait]
 pub trait Pictures: Send + Sync {
-    /// A JPEG or a PNG with nothing but its pixels: upright, in sRGB, within the size, and on a ground if the
-    /// picture is transparent. Of an animation the first frame.
+    /// Makes a JPEG or a PNG without metadata: upright, in sRGB, within the size, and on a
+    /// background if the picture is transparent. For an animation, it uses the first frame.
     ///
     /// # Errors
     /// [`NoPicture`].
     async fn preview(&self, bytes: Bytes, size: PreviewSize) -> Result<Picture, NoPicture>;
 
-    /// A user's picture as it is to be sent.
+    /// Prepares a user's picture for sending.
     ///
     /// # Errors
     /// [`NoPicture`].
@@ -57,7 +57,8 @@ pub enum Treatment {
     /// Scale a square of it to 256 pixels.
     Photo(Crop),
     /// Make it a JPEG of 480 pixels, and scale that down until it has at most
-    /// [`SMALL_COPY_BYTES_MAX`](kukuri_domain::limits::SMALL_COPY_BYTES_MAX). Of an animation the first frame.
+    /// [`SMALL_COPY_BYTES_MAX`](kukuri_domain::limits::SMALL_COPY_BYTES_MAX). For an animation, use
+    /// the first frame.
     SmallCopy,
 }
 
@@ -85,7 +86,7 @@ impl Crop {
 /// A picture.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Picture {
-    /// Its file.
+    /// The encoded file.
     pub bytes: Bytes,
     /// Its width when upright.
     pub width: u32,

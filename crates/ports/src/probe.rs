@@ -1,4 +1,4 @@
-//! What a probe of the network is aimed at.
+//! The targets of network probes.
 
 use std::net::SocketAddr;
 
@@ -18,6 +18,6 @@ pub enum UdpTarget {
 pub enum RelayKind {
     /// A relay of iroh.
     Iroh,
-    /// A Pkarr relay, of which any answer counts.
+    /// A Pkarr relay. Any answer from it counts as success.
     Pkarr,
 }

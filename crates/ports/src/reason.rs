@@ -1,4 +1,4 @@
-//! Why an attempt on the network ended as it did, as data.
+//! The reasons why an attempt on the network ended, as data.
 
 mod words;
 
@@ -168,7 +168,7 @@ pub enum Reason {
 }
 
 impl Reason {
-    /// What the system or another program says, in its own words.
+    /// Wraps a message of the system or of another program, verbatim.
     pub fn other(words: impl fmt::Display) -> Self {
         Self::Other {
             text: words.to_string(),

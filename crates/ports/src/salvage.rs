@@ -14,13 +14,14 @@ pub struct Salvage {
     pub is_damaged: bool,
     /// The private topics. Each log ends before its first unreadable statement, and is not verified.
     pub groups: Vec<StoredGroup>,
-    /// The people who never came into a private topic.
+    /// The people who are shut out of a private topic, because they turned out never to have been
+    /// members.
     pub shut_out: Vec<(TopicId, AuthorId)>,
     /// The joined topics.
     pub joined: Vec<JoinedTopic>,
     /// The names of private topics, oldest first.
     pub names: Vec<(TopicId, TopicName)>,
-    /// Whether `joined` and `names` lack nothing.
+    /// Whether `joined` and `names` are complete.
     pub has_all_names: bool,
     /// The names that the profile kept outside the database.
     pub remembered: RememberedNames,
@@ -30,7 +31,7 @@ pub struct Salvage {
     pub peers: Vec<(TopicId, KnownPeer)>,
     /// The muted authors.
     pub muted: Vec<AuthorId>,
-    /// The changes that make the records of the whole files anew.
+    /// The changes that rebuild the records of the complete files.
     pub files: Vec<(FileKey, FileChange)>,
     /// The forgotten files.
     pub forgotten: Vec<ForgottenFile>,

@@ -1,4 +1,4 @@
-//! The paths of discovery.
+//! The sources through which discovery finds members.
 
 use std::sync::{
     Arc,
@@ -14,23 +14,23 @@ use tokio::sync::mpsc;
 use super::Source;
 use crate::{DiscoveryView, Reason};
 
-/// Whether somebody looks at a topic. Clones share the value, so a request that waits in a source's
-/// queue moves up when somebody opens its topic.
+/// Whether the user is viewing a topic. Clones share the value, so a request that waits in a
+/// source's queue moves up when the user opens its topic.
 #[derive(Debug, Clone)]
 pub struct Priority(Arc<AtomicBool>);
 
 impl Priority {
-    /// Somebody looks at the topic.
+    /// The priority of a topic that the user is viewing.
     pub fn foreground() -> Self {
         Self(Arc::new(true.into()))
     }
 
-    /// Nobody does.
+    /// The priority of a topic that the user is not viewing.
     pub fn background() -> Self {
         Self(Arc::new(false.into()))
     }
 
-    /// Whether somebody looks at the topic now.
+    /// Returns whether the user is viewing the topic now.
     pub fn is_foreground(&self) -> bool {
         self.0.load(Ordering::Relaxed)
     }
@@ -44,9 +44,9 @@ impl Priority {
 /// One question to a source.
 #[derive(Debug, Clone)]
 pub struct Query {
-    /// Whose members are looked for.
+    /// The topic whose members are wanted.
     pub topic: Arc<TopicKeys>,
-    /// The present, for slots and tags that depend on it.
+    /// The current time, for the slots and tags that depend on it.
     pub now: UnixMs,
     /// How long one attempt may take, in milliseconds; a source that watches ignores it.
     pub timeout_ms: u64,
@@ -57,16 +57,16 @@ pub struct Query {
 /// Somebody who may be a member.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Candidate {
-    /// Who.
+    /// The peer's id.
     pub peer: PeerId,
-    /// Where, as far as the source knows; the network may know more.
+    /// The addresses that the source knows. The network may know more.
     pub addresses: Vec<PeerAddress>,
     /// Members that the candidate listed as its neighbours (tracker records).
     pub listed: Vec<PeerId>,
     /// The minute of the tracker record, where there is one.
     pub minute: Option<u64>,
     /// Whether the source knows that the candidate is in this topic (a matching tag, a verified
-    /// record). Where it does not, the network asks by meeting before it dials.
+    /// record). Otherwise the network checks that with the meeting protocol before it dials.
     pub is_member: bool,
 }
 
@@ -90,7 +90,8 @@ pub type CandidateStream = BoxStream<'static, Result<Candidate, SourceError>>;
 /// Calls as they are found. No signature was checked. Dropping it cancels the search.
 pub type CallStream = BoxStream<'static, Result<Call, SourceError>>;
 
-/// Takes members that a source comes across. Who does not fit in is found again later.
+/// A channel for the members that a source finds by the way. If it is full, the member is dropped
+/// and found again later.
 pub type Finder = mpsc::Sender<(SourceKind, Candidate)>;
 
 /// What a source is to publish about this node.
@@ -103,23 +104,23 @@ pub struct Announcement {
     /// The slot, in whole minutes since the Unix epoch; readers look at the last minute and
     /// this one.
     pub minute: u64,
-    /// The present, for records that carry it.
+    /// The current time, for records that carry it.
     pub now: UnixMs,
     /// How long one attempt may take, in milliseconds.
     pub timeout_ms: u64,
     /// The priority of the topic.
     pub priority: Priority,
-    /// A source that reads before it writes sends here the members that it read of.
+    /// A source that reads before it writes sends the members that it finds to this channel.
     pub finder: Finder,
 }
 
-/// What became of an announcement.
+/// The result of an announcement.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Announced {
     /// Others can find it: the source has read this member's record back.
     Published,
-    /// Members of kukuri find it in the topic's directory. The slot of the minute, which stock
-    /// programs read, shows the record of somebody else.
+    /// kukuri's nodes find the record in the topic's directory. The minute's slot, which other
+    /// tracker programs read, shows somebody else's record.
     InDirectory,
     /// It was read back from the slot of the minute, and not from the directory.
     InMinuteSlot,
@@ -156,7 +157,7 @@ pub enum SourceError {
 #[cfg_attr(any(test, feature = "testing"), mockall::automock)]
 #[async_trait]
 pub trait PeerSource: Send + Sync {
-    /// Which path.
+    /// Returns the kind of this source.
     fn kind(&self) -> SourceKind;
 
     /// Whether the stream of [`PeerSource::find`] goes on for ever (mDNS). Most end by themselves.
@@ -170,11 +171,11 @@ pub trait PeerSource: Send + Sync {
         false
     }
 
-    /// Fills in where this path stands for the whole node, beyond any topic. Most have nothing
-    /// to say.
+    /// Fills in this source's node-wide status. Most sources have none.
     async fn describe(&self, _view: &mut DiscoveryView) {}
 
-    /// How many nodes of kukuri this path shows that are not in the topic. Most cannot know.
+    /// Returns the number of kukuri nodes that this source sees outside the topic. Most sources
+    /// cannot know.
     fn strangers(&self, _topic: &TopicKeys) -> usize {
         0
     }
@@ -191,8 +192,9 @@ pub trait PeerSource: Send + Sync {
         Ok(Announced::NotNeeded)
     }
 
-    /// Shows this node under keys that belong to no joined topic, until the future is dropped. Only a
-    /// source that watches does so; the others need [`PeerSource::announce`], and return at once.
+    /// Advertises this node under keys that belong to no joined topic, until the future is dropped.
+    /// Only a source that watches does so; the others need [`PeerSource::announce`], and return at
+    /// once.
     async fn advertise(&self, _keys: Arc<TopicKeys>) {}
 
     /// The calls of other nodes. The keys of the query are [`TopicKeys::of_calls`]. The network finds a

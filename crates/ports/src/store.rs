@@ -55,7 +55,7 @@ pub trait EventStore:
     async fn close(&self) -> Result<(), StoreError>;
 }
 
-/// Why the store did not do what was asked. Nothing was half-written.
+/// An error of the store. A failed write has changed nothing.
 #[derive(Debug, Error)]
 pub enum StoreError {
     /// The disk is full or a quota is reached.
@@ -84,7 +84,8 @@ pub enum StoreError {
         /// The schema that this program reads.
         known: i64,
     },
-    /// The topic takes nothing from others until its horizon has moved ([`Limits::is_flooded`]).
+    /// The topic refuses other people's events until its horizon has moved
+    /// ([`Limits::is_flooded`]).
     #[error("the topic is flooded")]
     Flooded,
     /// The store was closed.

@@ -5,11 +5,12 @@
 //! crate `negentropy`). Must never hold an event, only its position and id: about 45 bytes each.
 //! Which events belong to the set is decided by [`kukuri_domain::event::membership`].
 //!
-//! Reconciliation goes through the items in the order of their timestamps and stops where a
-//! message is full. The newest events are to come first, so the timestamp of an item is the time
-//! that its event lies before the end of time, 2^48 ms. What stands in a slot has the time at which
-//! it was surpassed in place of its own, and timestamp 0, before all others, as long as it was not:
-//! it belongs to the set however old it is, and a horizon must not cut it off.
+//! Reconciliation goes through the items in the order of their timestamps and stops where a message
+//! is full. The newest events should come first, so an item's timestamp is 2^48 ms minus its
+//! event's time. An event in a slot, such as a profile or an entry, is an exception. While it is
+//! current, it has timestamp 0 and sorts before all others, because it belongs to the set however
+//! old it is, and a horizon must not cut it off. Once it is replaced, the time of the replacement
+//! counts instead of its own.
 
 mod blocks;
 mod sum;
@@ -27,11 +28,12 @@ use thiserror::Error;
 
 use blocks::Blocks;
 
-/// What timestamps count back from: the year 10,889. An event beyond it sorts before all others.
+/// The time from which timestamps count backwards: the year 10,889. An event beyond it sorts before
+/// all others.
 const END_OF_TIME: u64 = 1 << 48;
 
-/// How long it is remembered what left the set, in milliseconds: cuts of members whose clocks
-/// differ from ours by less can be computed.
+/// The time, in milliseconds, for which the set remembers an event that has left it. This lets it
+/// compute the cut of a member whose clock differs from ours by less.
 pub const LEFT_REMEMBERED_MS: u64 = 2 * EVENT_FUTURE_MS_MAX;
 
 /// The first message of a reconciliation that leaves out the current entries and profiles, whatever the
@@ -65,15 +67,15 @@ pub fn skips_current(message: &[u8]) -> bool {
     }
 }
 
-/// A message of a reconciliation that makes no sense.
+/// The error for a reconciliation message that does not parse.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
 #[error("a message of the reconciliation is malformed")]
 pub struct MalformedMessage;
 
-/// What the opener of a reconciliation knows after an answer.
+/// The result of one round of a reconciliation, for the side that opened it.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Step {
-    /// The next message; `None` when all is known.
+    /// The next message, or `None` when the reconciliation is complete.
     pub next: Option<Vec<u8>>,
     /// Events that we hold and the other does not.
     pub have: Vec<EventId>,
@@ -81,24 +83,25 @@ pub struct Step {
     pub need: Vec<EventId>,
 }
 
-/// The sync set of a topic: members as of now, and what it takes to know them at a cut.
+/// The sync set of a topic: its current members, and enough history to compute the set at a nearby
+/// cut.
 #[derive(Debug, Clone, Default)]
 pub struct SyncSet {
-    /// What was written before is not kept.
+    /// Events that were written before this time are not kept.
     horizon: UnixMs,
     blocks: Blocks,
     /// Members that will end.
     ending: BTreeSet<(UnixMs, EventOrder)>,
-    /// Members that stand in a slot, which are not in the order of their own times.
+    /// The members that are in a slot. They are not sorted by their own times.
     keyed: BTreeMap<EventOrder, Standing>,
-    /// Those of them that were surpassed, and when.
+    /// The members of `keyed` that were replaced, by the time of the replacement.
     surpassed: BTreeSet<(UnixMs, EventOrder)>,
-    /// What left lately, by its end.
+    /// The events that left the set recently, by the time at which they ended.
     left: BTreeMap<(UnixMs, EventOrder), Standing>,
 }
 
 impl SyncSet {
-    /// The set of these, at `now`.
+    /// Builds the set of these members as of `now`.
     pub fn new(members: impl IntoIterator<Item = Member>, now: UnixMs) -> Self {
         let mut set = Self::default();
         let mut items = Vec::new();
@@ -121,14 +124,15 @@ impl SyncSet {
         self.len() == 0
     }
 
-    /// An event was stored.
+    /// Adds an event that was stored.
     pub fn insert(&mut self, member: Member, now: UnixMs) {
         if self.record(member, now) {
             self.blocks.insert(item(member.order, member.standing));
         }
     }
 
-    /// A stored event, which was `was` before, ends at another time or was surpassed.
+    /// Updates a stored event whose end has changed, or that was replaced. `was` is its previous
+    /// state.
     pub fn change(&mut self, member: Member, was: Member, now: UnixMs) {
         if let Some(until) = was.until {
             self.ending.remove(&(until, was.order));
@@ -138,8 +142,8 @@ impl SyncSet {
         self.insert(member, now);
     }
 
-    /// From now on nothing that was written before `horizon` is kept, but for what stands in a
-    /// slot and was not surpassed before it. A horizon that lies before the last changes nothing.
+    /// Drops the events that were written before `horizon`, except those in a slot that were not
+    /// replaced before it. A horizon earlier than the current one changes nothing.
     pub fn forget_before(&mut self, horizon: UnixMs) {
         if horizon <= self.horizon {
             return;
@@ -157,7 +161,7 @@ impl SyncSet {
         }
     }
 
-    /// Lets those go that have ended by now.
+    /// Removes the members that have ended by `now`.
     pub fn advance(&mut self, now: UnixMs) {
         while let Some((until, order)) = self.ending.first().copied() {
             if until > now {
@@ -184,7 +188,7 @@ impl SyncSet {
         }
     }
 
-    /// Keeps the books of a member; returns whether it belongs to the set now.
+    /// Records a member's end and standing. Returns whether it belongs to the set now.
     fn record(&mut self, member: Member, now: UnixMs) -> bool {
         if member.is_behind(self.horizon) {
             return false;
@@ -215,8 +219,8 @@ impl SyncSet {
         true
     }
 
-    /// The set at a cut, without what was written before `since` or the horizon, whichever is
-    /// later, in short. Costs as much as was written and ended after the cut.
+    /// Summarises the set at a cut, without the events written before `since` or the horizon,
+    /// whichever is later. The cost grows with the events that were written or ended after the cut.
     pub fn summary(&self, cut: UnixMs, since: UnixMs) -> SetSummary {
         let since = since.max(self.horizon);
         let (mut count, mut sum) = self.blocks.sum(self.until(since));
@@ -226,8 +230,8 @@ impl SyncSet {
         };
         let is_within =
             |order: &EventOrder, standing| order.at() < cut && is_kept(*order, standing, since);
-        // Written after the cut. In the order of the items these are the first after the greatest
-        // of all slots, without those that were only surpassed after the cut.
+        // Leave out the events written after the cut. They come right after the current events of
+        // all slots. Skip the items that sort there only because they were replaced after the cut.
         let greatest = self.greatest();
         let end = self.until(cut.max(since));
         let surpassed = self
@@ -246,14 +250,14 @@ impl SyncSet {
                 leave_out(&order.id);
             }
         }
-        // Ends between now and the cut.
+        // Leave out the members that will end between now and the cut.
         let after_cut = (UnixMs(cut.0.saturating_add(1)), first_at(UnixMs(0)));
         for (_, order) in self.ending.range(..after_cut) {
             if is_within(order, standing_in(&self.keyed, order)) {
                 leave_out(&order.id);
             }
         }
-        // Ended between the cut and now.
+        // Add the events that ended between the cut and now.
         for ((_, order), standing) in self.left.range(after_cut..) {
             if is_within(order, *standing) {
                 count += 1;
@@ -276,7 +280,7 @@ impl SyncSet {
         first.expect("a set in memory answers, and none was built before")
     }
 
-    /// The answer to a message of somebody else's reconciliation.
+    /// Answers a message of a reconciliation that the peer opened.
     ///
     /// # Errors
     /// [`MalformedMessage`].
@@ -286,7 +290,7 @@ impl SyncSet {
         answer.map_err(|_what| MalformedMessage)
     }
 
-    /// What the answer to our message says; without an answer our first message.
+    /// Processes the peer's answer to our message. Without an answer, returns our first message.
     ///
     /// # Errors
     /// [`MalformedMessage`].
@@ -300,7 +304,7 @@ impl SyncSet {
         }
     }
 
-    /// What the answer to our message says.
+    /// Processes the peer's answer to our message.
     ///
     /// # Errors
     /// [`MalformedMessage`].
@@ -328,12 +332,12 @@ impl SyncSet {
         }
     }
 
-    /// How many members are the greatest in their slots; they come first.
+    /// Returns the number of members that are current in their slots. They sort first.
     fn greatest(&self) -> usize {
         self.keyed.len() - self.surpassed.len()
     }
 
-    /// How many items there are up to those that were written before `at`.
+    /// Returns the number of items that sort before the events written before `at`.
     fn until(&self, at: UnixMs) -> usize {
         let first_beyond = Bound::with_timestamp(END_OF_TIME.saturating_sub(at.0) + 1);
         self.blocks.lower_bound(&first_beyond.item)

@@ -23,7 +23,7 @@ pub type TunnelConnection = BoxStream<'static, Box<dyn ByteStream>>;
 pub struct TunnelAddress {
     /// The id of its endpoint, which no member of a topic knows.
     pub peer: PeerId,
-    /// The URLs of the relays. It is at one of them.
+    /// The URLs of the relays. The tunnel is connected to one of them.
     pub relays: Vec<String>,
     /// Whether these are the public relays, which a browser knows by itself.
     pub are_relays_public: bool,
@@ -32,7 +32,7 @@ pub struct TunnelAddress {
 /// A node's endpoint for browsers. It has no task and no socket until it is opened.
 #[async_trait]
 pub trait Tunnel: Send + Sync {
-    /// Where it is while it is open.
+    /// Returns the address at which browsers reach the tunnel while it is open.
     fn address(&self) -> TunnelAddress;
 
     /// Opens it. This waits for no relay.

@@ -30,7 +30,7 @@ impl SecretBytes {
 /// The entries of a vault.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum SecretName {
-    /// From which the endpoint key, the device key and the database key derive.
+    /// The secret from which the endpoint key, the device key and the database key derive.
     Root,
     /// Secret key of the author (secp256k1).
     Identity,
@@ -73,7 +73,7 @@ impl KeyStore {
     }
 }
 
-/// Why a vault did not do what was asked. What it held before, it still holds.
+/// An error of the vault. Its contents are unchanged.
 #[derive(Debug, Error)]
 pub enum VaultError {
     /// The vault is locked and could not be unlocked. Whether an entry exists is not known.
@@ -88,25 +88,25 @@ pub enum VaultError {
     /// The passphrase from this file does not open the vault, and it begins or ends with white space.
     #[error("the passphrase is wrong")]
     PaddedPassphrase(std::path::PathBuf),
-    /// There is no such vault on this machine: no keyring runs here. Nothing can be in it.
+    /// This machine has no such vault, because no keyring is running. It cannot hold any entry.
     #[error("no keyring is available here")]
     Unavailable(#[source] Source),
-    /// The vault is there, and says no. Whether an entry exists is not known.
+    /// The vault exists, but refused the request. Whether an entry exists is not known.
     #[error("the vault refuses to work")]
     Refused(#[source] Source),
     /// The vault did not answer in time. Whether an entry exists is not known.
     #[error("the vault has not answered for {} s", .waited_ms / 1_000)]
     Slow {
-        /// How long it was waited for.
+        /// The time waited, in milliseconds.
         waited_ms: u64,
     },
     /// The entry exists already and is not overwritten.
     #[error("the vault has an entry of this name already")]
     Exists,
-    /// The entry is not what the caller has seen. It was left as it is.
+    /// The entry differs from the value that the caller expected. It was left as it is.
     #[error("the entry in the vault has changed meanwhile")]
     Changed,
-    /// Under the name of our entry is something that is no key of ours. It was left as it is.
+    /// The entry with our name holds something other than one of our keys. It was left as it is.
     #[error("the entry '{entry}' of the vault is not a key: {why}")]
     NotAKey {
         /// What the entry is called in the vault.
@@ -128,7 +128,7 @@ pub enum VaultError {
 #[cfg_attr(any(test, feature = "testing"), mockall::automock)]
 #[async_trait]
 pub trait SecretVault: Send + Sync {
-    /// What kind of place it is.
+    /// Returns the kind of this vault.
     fn kind(&self) -> KeyStore;
 
     /// The entry, or `None` when the vault definitely has no such entry. A locked or failing
@@ -144,8 +144,7 @@ pub trait SecretVault: Send + Sync {
     /// [`VaultError::Exists`] when there is one; it is never overwritten.
     async fn create(&self, name: SecretName, secret: SecretBytes) -> Result<(), VaultError>;
 
-    /// Puts `new` in place of `seen` in one step: the entry always is the one or the other. When
-    /// it returns, the new one is on the disk.
+    /// Replaces `seen` with `new` atomically. When it returns, the new one is on the disk.
     ///
     /// # Errors
     /// [`VaultError::Changed`] when the entry is missing or not `seen`; it stays as it is.
@@ -156,10 +155,11 @@ pub trait SecretVault: Send + Sync {
         new: SecretBytes,
     ) -> Result<(), VaultError>;
 
-    /// Removes the entry if it is `seen`. An entry that is definitely not there is removed.
+    /// Removes the entry if its value is `seen`. It also succeeds if the entry definitely does not
+    /// exist.
     ///
     /// # Errors
-    /// [`VaultError::Changed`] when it is another; it stays as it is.
+    /// [`VaultError::Changed`] when the entry has another value; it stays as it is.
     async fn remove(&self, name: SecretName, seen: SecretBytes) -> Result<(), VaultError>;
 }
 
@@ -192,8 +192,8 @@ pub trait Identity: Send + Sync {
     /// [`IdentityError::Key`], also if `other` is no key.
     async fn seal(&self, text: &str, other: AuthorId) -> Result<String, IdentityError>;
 
-    /// What `other` sealed for this author, or this author for `other`; `None` if it is not for these
-    /// two.
+    /// Decrypts a text that `other` sealed for this author, or this author for `other`. Returns
+    /// `None` if it was not sealed between these two.
     async fn open(&self, sealed: &str, other: AuthorId) -> Option<Zeroizing<String>>;
 
     /// The identity whose public key is [`Tweak::apply`] of this one's; `None` if that is no key.

@@ -144,7 +144,7 @@ impl Reason {
         }
     }
 
-    /// This reason as the explanation of `lead`.
+    /// Returns `lead`, followed by a colon and this reason.
     fn after(&self, lead: Words) -> Words {
         let why = self.words();
         Words::new(

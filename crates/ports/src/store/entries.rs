@@ -62,8 +62,8 @@ pub trait EntryStore: Send + Sync {
         limit: u32,
     ) -> Result<Vec<StoredEntry>, StoreError>;
 
-    /// The writes to a key that arrived last, up to `limit` of each author, winning or not, in the order of their
-    /// arrival. Nobody can push another author's write out, and no stated time counts.
+    /// Returns each author's last `limit` writes to a key, winning or not, in the order of arrival.
+    /// No author can push out another's writes, and the writes' own timestamps play no part.
     ///
     /// # Errors
     /// [`StoreError`].
@@ -128,7 +128,7 @@ pub trait EntryStore: Send + Sync {
     ) -> Result<Vec<(SignedEvent, bool)>, StoreError>;
 }
 
-/// A write to an entry with what a reader sees beside it.
+/// A write to an entry, with its delivery state and its author's name.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StoredEntry {
     /// The event; [`SignedEvent::entry`] returns the write.
@@ -141,7 +141,7 @@ pub struct StoredEntry {
     pub name: Option<String>,
 }
 
-/// Which entries are read.
+/// The selection of one page of entries.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct EntryPage {
     /// Only keys with this prefix.

@@ -110,14 +110,16 @@ impl Erased {
     }
 }
 
-/// The latest end of an event that may be erased at `now`.
+/// Returns the time by which an event must have ended in order to be erased at `now`.
 pub fn erasable_until(now: UnixMs) -> UnixMs {
     UnixMs(now.0.saturating_sub(ERASED_AFTER_MS))
 }
 
-/// Whether an event expired so long ago that it may have been erased. A store takes no such event from a peer.
+/// Returns whether an event expired so long ago that it may have been erased. A store refuses such
+/// an event from a peer.
 ///
-/// A sealed invitation is taken, and erased again: its parcel outlives it, and gets a receipt only as a whole.
+/// A sealed invitation is an exception, which the store accepts and erases again. Its parcel
+/// outlives it, and a parcel gets a receipt only as a whole.
 pub fn is_long_expired(event: &VerifiedEvent, now: UnixMs) -> bool {
     ERASABLE_KINDS.contains(&event.kind())
         && event.kind() != INVITATION_KIND

@@ -8,7 +8,7 @@ use kukuri_domain::{
 
 use super::StoreError;
 
-/// The holders that are remembered for one file.
+/// The most holders that are remembered for one file.
 pub const HOLDERS_MAX: usize = 128;
 
 /// The index. The uses follow from the events: [`EventLog::commit`](super::EventLog::commit) and whatever
@@ -84,7 +84,7 @@ pub trait FileIndex: Send + Sync {
     async fn unforget_file(&self, hash: FileHash) -> Result<bool, StoreError>;
 }
 
-/// A file in a topic. One that came for one topic counts as absent in every other.
+/// A file in a topic. A file that was fetched for one topic counts as absent in all others.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct FileKey {
     /// The topic.
@@ -96,7 +96,7 @@ pub struct FileKey {
 /// One of the [`SignedEvent::files`] of a stored event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct FileUse {
-    /// Greater than 0, and than that of every use that was stored before.
+    /// A positive number that is greater than that of every use stored before.
     pub sequence: u64,
     /// The file, and the event's topic.
     pub key: FileKey,
@@ -141,22 +141,22 @@ impl UsedBy {
 pub enum FileUseQuery {
     /// Up to `limit` uses with a greater sequence number, in all topics, by that number.
     After {
-        /// The last number that is not wanted.
+        /// Only uses with a greater sequence number are returned.
         sequence: u64,
-        /// How many at most.
+        /// The most uses to return.
         limit: u32,
     },
     /// The uses of one file in one topic, oldest event first.
     Of(FileKey),
     /// The uses by one author in all topics, in any order.
     By(AuthorId),
-    /// All uses of the newest `limit` posts with files before a place, newest first.
+    /// All uses by the newest `limit` posts with files before a position, newest first.
     Posts {
-        /// In which topic.
+        /// The topic.
         topic: TopicId,
-        /// Only posts before this place.
+        /// Only posts before this position.
         before: Option<EventOrder>,
-        /// How many posts at most.
+        /// The most posts to include.
         limit: u32,
     },
 }
@@ -169,30 +169,33 @@ impl FileUseQuery {
     };
 }
 
-/// What this device has of a file in a topic.
+/// The state of a file in a topic, on this device.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FileRecord {
-    /// Which.
+    /// The file and its topic.
     pub key: FileKey,
-    /// How far it has come.
+    /// The state of its download.
     pub status: FileStatus,
     /// The pieces that are on the disk: all if it is whole.
     pub pieces: PieceSet,
     /// Whether the user has posted it, from any of their devices.
     pub is_own: bool,
-    /// Whether the user wants it to stay when room is made.
+    /// Whether the user has chosen to keep it when other files are evicted.
     pub is_kept: bool,
-    /// Whether it came unasked in a public topic and nobody has looked at it. It is neither decoded nor shown.
+    /// Whether it was fetched automatically in a public topic and the user has not opened it yet.
+    /// It is neither decoded nor shown.
     pub is_hidden: bool,
-    /// When it was last asked for or looked at; the time of its event if it came unasked.
+    /// When the user last requested or viewed it. For a file that was fetched automatically, the
+    /// time of its event.
     pub used_at: UnixMs,
     /// When it was first noticed that no event names it.
     pub unused_since: Option<UnixMs>,
-    /// Other endpoints that have said that they have all of it, in the order in which they did.
+    /// The other endpoints that have reported having the complete file, in the order of their
+    /// reports.
     pub holders: Vec<PeerId>,
 }
 
-/// How far a file has come.
+/// The state of a file's download.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FileStatus {
     /// It is to be fetched, also after a restart.
@@ -205,7 +208,7 @@ pub enum FileStatus {
     Evicted,
 }
 
-/// A change of a [`FileRecord`]. Only `Want`, `WantHidden` and `Complete` make one.
+/// A change of a [`FileRecord`]. Only `Want`, `WantHidden` and `Complete` create a missing record.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum FileChange {
     /// Fetch it, unless it is whole. It is hidden no longer.
@@ -218,7 +221,7 @@ pub enum FileChange {
     Progress(PieceSet),
     /// It is whole.
     Complete {
-        /// When.
+        /// The time of completion.
         at: UnixMs,
         /// Whether it is posted from this device.
         is_own: bool,
@@ -227,7 +230,8 @@ pub enum FileChange {
     Stop,
     /// Its bytes were removed to make room.
     Evict,
-    /// Its bytes are missing or damaged. An own or kept file is wanted again, any other has no record.
+    /// Its bytes are missing or damaged. An own or kept file becomes wanted again, and any other
+    /// loses its record.
     Lose,
     /// Remove the record.
     Remove,
@@ -246,8 +250,8 @@ pub enum FileChange {
 }
 
 impl FileChange {
-    /// Whether it must survive a power cut. After the loss of any other change, a start makes records and bytes
-    /// agree, and at worst a file is fetched again.
+    /// Returns whether the change must survive a power cut. If any other change is lost, the next
+    /// start reconciles the records with the files, and at worst a file is fetched again.
     pub fn is_promised(&self) -> bool {
         matches!(
             self,
@@ -331,9 +335,9 @@ impl FileRecord {
 /// A file that is never fetched, shown or served, whoever posts it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ForgottenFile {
-    /// Which. Only its hash counts.
+    /// The file. Only its hash is compared.
     pub file: FileId,
-    /// What it was called.
+    /// The file's name.
     pub name: String,
     /// When it was forgotten.
     pub at: UnixMs,

@@ -1,15 +1,15 @@
 //! The hard limits of a public topic, to which anybody can write.
 //!
-//! The ceiling alone does not bound such a topic: the horizon never enters the last ten minutes, and
+//! The quota alone does not bound such a topic: the horizon never enters the last ten minutes, and
 //! removes no current entry or profile.
 
 use kukuri_domain::limits::TOPIC_LIMIT_BYTES_LEAST;
 
-/// How much a topic takes from others. Its limit is the store's ceiling, but at least `least_bytes`.
-/// Without a ceiling there is no limit.
+/// The limit on what a topic accepts from other people. It is the store's quota, but at least
+/// `least_bytes`. Without a quota there is no limit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Limits {
-    /// The limit under a lower ceiling.
+    /// The limit that applies if the quota is lower.
     pub least_bytes: u64,
     /// Whether the limit applies to current entries and profiles too.
     pub can_be_full: bool,
@@ -25,13 +25,14 @@ impl Default for Limits {
 }
 
 impl Limits {
-    /// Whether the recent events take twice the limit. The topic then takes nothing from others.
+    /// Returns whether the recent events take twice the limit. The topic then refuses all events of
+    /// other people.
     pub fn is_flooded(self, ceiling: Option<u64>, recent_bytes: u64) -> bool {
         self.is_reached(ceiling, recent_bytes / 2)
     }
 
-    /// Whether the current events have reached the limit. The topic then takes no entries and profiles
-    /// from others.
+    /// Returns whether the current events have reached the limit. The topic then refuses other
+    /// people's entries and profiles.
     pub fn is_full(self, ceiling: Option<u64>, current_bytes: u64) -> bool {
         self.can_be_full && self.is_reached(ceiling, current_bytes)
     }

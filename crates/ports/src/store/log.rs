@@ -21,13 +21,14 @@ use crate::sync_set::{MalformedMessage, Step};
 /// The events of each topic, as peers exchange them. An event may be in several topics. Muting has
 /// no effect here: a node keeps a muted author's events for the other members.
 ///
-/// A store may have a size ceiling per topic. When the recent events of a topic exceed it, the horizon
-/// moves forward and older events are removed with everything derived from them. The horizon moves back
-/// only when the store is opened with a higher ceiling, or after a [move](Self::transfer).
+/// A store may have a size quota per topic. When the recent events of a topic exceed it, the
+/// horizon moves forward and older events are removed with everything derived from them. The
+/// horizon moves back only when the store is opened with a higher quota, or after a
+/// [move](Self::transfer).
 ///
 /// A receipt in a plain topic or in its chosen circle topic ([`crate::circles`]) counts in both.
 ///
-/// Two kinds of events stay, and do not count towards the ceiling:
+/// Two kinds of events stay, and do not count towards the quota:
 /// - *Current* ones: the latest version of each replaceable event, and statements
 ///   ([`kukuri_domain::event::membership::Member::is_behind`]).
 /// - *Spared* ones, which are readable but outside the sync set: unsent own events; bookmarked posts, posts
@@ -35,8 +36,8 @@ use crate::sync_set::{MalformedMessage, Step};
 ///   public topic the events of the [`spared_authors`].
 #[async_trait]
 pub trait EventLog: Send + Sync {
-    /// Names the user, whose events may have been written on any device. Until then no horizon moves, and
-    /// nothing behind one is removed.
+    /// Tells the store who the user is, since their events may have been written on any of their
+    /// devices. Until this call, no horizon moves and nothing behind one is removed.
     fn set_user(&self, user: AuthorId);
 
     /// Stores events in one transaction and returns, in the same order, which were new. When it
@@ -329,15 +330,16 @@ pub struct OwnEvents {
     pub also: BTreeSet<EventId>,
     /// Whether it selects the small copies of pictures, or all other events.
     pub are_small_copies: bool,
-    /// Their greatest size together, by [`packed_len`].
+    /// The limit on their total size, measured by [`packed_len`].
     pub bytes_max: usize,
 }
 
 impl OwnEvents {
     /// Takes events until [`bytes_max`](Self::bytes_max) is reached.
     ///
-    /// Events that fit no parcel are taken too, so that their writer can be told. They have the same room once more,
-    /// because a few of them would otherwise keep all older events out of the mailbox.
+    /// Events that fit no parcel are taken too, so that their writer can be told. They have a
+    /// separate budget of the same size, because a few of them would otherwise keep all older
+    /// events out of the mailbox.
     ///
     /// # Errors
     /// The first among `events`.
@@ -383,7 +385,7 @@ pub enum Origin {
     Peer,
 }
 
-/// What became of one event in a commit.
+/// The outcome of one event in a commit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Commit {
     /// Which event.
@@ -435,11 +437,11 @@ pub enum ReconcileError {
 /// The most events that [`EventLog::record_synced`] returns: more than a screen shows.
 pub const COMPLETE_SHOWN_MAX: usize = 256;
 
-/// The share of the ceiling that remains in use after old events are dropped, so that the horizon
+/// The share of the quota that remains in use after old events are dropped, so that the horizon
 /// moves in steps that are worth announcing.
 const KEPT_PERCENT: u64 = 90;
 
-/// How many bytes of a topic are kept when it has reached its ceiling.
+/// How many bytes of a topic are kept when it has reached its quota.
 pub fn kept_bytes(ceiling: u64) -> u64 {
     ceiling / 100 * KEPT_PERCENT
 }
@@ -455,8 +457,9 @@ pub struct AuthorBehind {
     pub first_seen: Option<UnixMs>,
 }
 
-/// The authors whose events stay behind the horizon of a public topic: the user, and then the earliest
-/// authors, each if all of the author's events still fit into a quarter of the ceiling.
+/// Chooses the authors whose events stay behind the horizon of a public topic. The user comes
+/// first, and then the others in the order in which they were first seen. An author is spared if
+/// all their events still fit into a quarter of the quota.
 pub fn spared_authors(
     mut authors: Vec<AuthorBehind>,
     user: AuthorId,
@@ -478,7 +481,7 @@ pub fn spared_authors(
 }
 
 /// The latest possible horizon. No event written now lies before it, even with the greatest allowed
-/// clock skew. A topic may exceed its ceiling for that long.
+/// clock skew. A topic may exceed its quota for that long.
 pub fn horizon_max(now: UnixMs) -> UnixMs {
     UnixMs(now.0.saturating_sub(EVENT_FUTURE_MS_MAX))
 }

@@ -54,8 +54,8 @@ pub trait PreferenceStore: Send + Sync {
     /// [`StoreError`].
     async fn readings(&self) -> Result<Readings, StoreError>;
 
-    /// Takes the posts that were written before `at` and arrive from now on for history. The end of a topic's
-    /// history never moves back, and does not count while it lies ahead.
+    /// From now on, treats arriving posts that were written before `at` as history. The end of a
+    /// topic's history never moves back, and is ignored while it lies in the future.
     ///
     /// # Errors
     /// [`StoreError`].

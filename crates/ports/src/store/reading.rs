@@ -6,13 +6,14 @@
 use kukuri_domain::{EventId, EventOrder, UnixMs};
 use serde::{Deserialize, Serialize};
 
-/// Posts that share one time in the list, and leave it together.
+/// The number of posts in a block. They share one time in the list, and are dropped from it
+/// together.
 const BLOCK_POSTS: usize = 32;
 
 /// The most posts that a [`Reading`] lists. It is sent again after each read, so it stays short.
 pub const LISTED_POSTS_MAX: usize = 4 * BLOCK_POSTS;
 
-/// So many of the posts that were recorded last are always in the list.
+/// The number of most recently recorded posts that are always in the list.
 pub const LISTED_POSTS_MIN: usize = LISTED_POSTS_MAX - BLOCK_POSTS;
 
 /// A device's read mark, and the posts that it read last.
@@ -98,8 +99,9 @@ impl Reading {
         self.unlisted_until
     }
 
-    /// The time before which another device must take all posts for read, because it has missed a part of the
-    /// list. That device has this `mark`, and `earlier` is the last reading that it got from the same device.
+    /// Returns the time before which another device must treat all posts as read, because it has
+    /// missed a part of the list. `mark` is that device's read mark, and `earlier` is the last
+    /// reading that it received from this reading's device.
     pub fn missed_before(
         &self,
         earlier: Option<&Self>,

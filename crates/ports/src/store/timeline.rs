@@ -32,7 +32,8 @@ pub trait Timeline: Send + Sync {
         reader: AuthorId,
     ) -> Result<Vec<StoredPost>, StoreError>;
 
-    /// Up to `limit` of the same posts, of everybody, at `from` and after it, oldest first.
+    /// Returns up to `limit` posts of all authors, from the position `from` on, oldest first. Like
+    /// [`posts`](Self::posts), it includes recently deleted ones.
     ///
     /// # Errors
     /// [`StoreError`].
@@ -281,7 +282,8 @@ pub struct ExpiringPost {
     pub is_deleted: bool,
 }
 
-/// The age from which an own post that is stored counts as a copy of an older one, in milliseconds.
+/// An own post that is stored at least this many milliseconds after its time counts as a copy of an
+/// older post.
 pub const COPY_AFTER_MS: u64 = 60_000;
 
 /// Arrival numbers for each millisecond.
@@ -304,7 +306,7 @@ pub struct StoredArrivals {
     pub last: u64,
 }
 
-/// A post with what a reader sees beside it.
+/// A post with the details that a reader sees beside it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StoredPost {
     /// The event.
@@ -408,7 +410,8 @@ pub const REPLIES_COUNTED_MAX: u32 = 1_000;
 /// The most reactions that are counted for one post.
 pub const REACTIONS_COUNTED_MAX: u32 = 2_000;
 
-/// The most own events that are counted as dated ahead. Under a clock that is behind, all of them may seem so.
+/// The most own events that are counted as dated ahead. If the clock is behind, all own events may
+/// appear to be.
 pub const DATED_AHEAD_COUNTED_MAX: u32 = 1_000;
 
 /// The most edits that are deleted together with their post.
@@ -417,7 +420,7 @@ pub const EDITS_DELETED_MAX: u32 = 500;
 /// How long a deleted post keeps its place in a page.
 pub const DELETED_SHOWN_MS: u64 = 24 * 60 * 60 * 1_000;
 
-/// Which posts are read.
+/// The selection of one page of posts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Page {
     /// At most this many.
@@ -445,7 +448,7 @@ impl Page {
 /// An author with their posts in one topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Writer {
-    /// Who.
+    /// The author.
     pub author: AuthorId,
     /// How many posts they have.
     pub posts: u64,
@@ -533,14 +536,14 @@ pub struct TopicSummary {
     pub spared_bytes: u64,
     /// The part of `bytes` that is current entries, profiles and statements.
     pub current_bytes: u64,
-    /// The ceiling for the [recent events](Self::recent_bytes), if there is one.
+    /// The quota for the [recent events](Self::recent_bytes), if there is one.
     pub bytes_max: Option<u64>,
     /// Events before this time were dropped; 0 while all are kept.
     pub horizon: UnixMs,
 }
 
 impl TopicSummary {
-    /// The part of `bytes` that counts towards the ceiling.
+    /// The part of `bytes` that counts towards the quota.
     pub fn recent_bytes(&self) -> u64 {
         self.bytes
             .saturating_sub(self.spared_bytes + self.current_bytes)

@@ -1,16 +1,16 @@
-//! Items in order, in blocks, with the sum of each block.
+//! A sorted list of items, split into blocks that each keep the sum of their ids.
 //!
-//! Owns inserting, removing and finding by position in logarithmic time or nearly so: of a million
-//! items one is moved in the middle by moving half a block and counting some thousand blocks.
+//! Inserting, removing and finding by position take nearly logarithmic time. In a million items, an
+//! insertion moves half a block and renumbers a few thousand blocks.
 
 use negentropy::Item;
 
 use super::sum::Sum;
 
-/// Items of the fullest block: 20 kB, as much as is moved at most.
+/// The most items in a block. They take 20 kB, which bounds what one insertion moves.
 const BLOCK_MAX: usize = 512;
 
-/// Items of a block when many are put in at once; leaves room for some more.
+/// The number of items in each block of a newly built list, which leaves room for insertions.
 const BLOCK_AT_FIRST: usize = 384;
 
 #[derive(Debug, Clone)]
@@ -41,7 +41,7 @@ pub(super) struct Blocks {
 }
 
 impl Blocks {
-    /// Of items in any order.
+    /// Builds the list from items in any order.
     pub(super) fn new(mut items: Vec<Item>) -> Self {
         items.sort_unstable();
         items.dedup();
@@ -58,7 +58,7 @@ impl Blocks {
         self.blocks.last().map_or(0, Block::end)
     }
 
-    /// Does nothing when it is there already.
+    /// Inserts an item, unless it is already present.
     pub(super) fn insert(&mut self, item: Item) {
         if self.blocks.is_empty() {
             self.blocks.push(Block::new(0, Vec::new()));
@@ -80,7 +80,7 @@ impl Blocks {
         self.count_from(at);
     }
 
-    /// Does nothing when it is not there.
+    /// Removes an item, if it is present.
     pub(super) fn remove(&mut self, item: &Item) {
         let at = self.block_of(item);
         let Some(block) = self.blocks.get_mut(at) else {
@@ -98,7 +98,7 @@ impl Blocks {
         self.count_from(at);
     }
 
-    /// Leaves the first `len` only.
+    /// Keeps only the first `len` items.
     pub(super) fn truncate(&mut self, len: usize) {
         let whole = self.blocks.partition_point(|block| block.end() <= len);
         let mut last = match self.blocks.get_mut(whole) {
@@ -124,7 +124,7 @@ impl Blocks {
         })
     }
 
-    /// Shows the items from `begin` to before `end` until one is answered by false.
+    /// Calls `visit` with the items in `begin..end`, until it returns `false`.
     pub(super) fn each(&self, begin: usize, end: usize, mut visit: impl FnMut(&Item) -> bool) {
         let first = self.blocks.partition_point(|block| block.end() <= begin);
         for block in &self.blocks[first..] {

@@ -1,9 +1,9 @@
 //! Sums of ids, from which a set's fingerprint is made.
 //!
-//! Owns the arithmetic: 256-bit numbers, little-endian, modulo 2^256, so that one id is added to
-//! or taken from a sum without looking at the others. A peer that makes up ids can make two different
-//! sets look equal; the ids are hashes of signed events, and a summary is a hint: what it hides
-//! comes to light with the next event or the next horizon.
+//! The sums are little-endian numbers modulo 2^256, so one id can be added or subtracted without
+//! reading the others. A peer that could choose ids freely could make two different sets look
+//! equal. But the ids are hashes of signed events, and a summary is only a hint: a hidden
+//! difference shows with the next event or the next horizon.
 
 /// The sum of some ids.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]

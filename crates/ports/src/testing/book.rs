@@ -49,7 +49,7 @@ struct Remembered {
 pub struct MemoryBook {
     state: Mutex<State>,
     record_lock: tokio::sync::Mutex<()>,
-    /// Has the statements about members of private topics too, because they are events.
+    /// The store that holds the statements of private topics, because they are events.
     store: Arc<MemoryStore>,
 }
 
@@ -70,7 +70,7 @@ struct State {
     fault: Option<StoreFault>,
     /// Writes that still succeed before `fault` applies.
     writes_left: usize,
-    /// How often all topics were asked for.
+    /// The number of times that all topics were listed.
     listed: usize,
 }
 
@@ -99,7 +99,7 @@ impl State {
 }
 
 impl MemoryBook {
-    /// A book that is one database with this store.
+    /// Creates a book that acts as one database with this store.
     pub fn beside(store: Arc<MemoryStore>) -> Self {
         Self {
             state: Mutex::default(),
@@ -121,7 +121,7 @@ impl MemoryBook {
         }
     }
 
-    /// From now on every write fails and changes nothing; `None` heals.
+    /// Makes every write fail without changing anything. `None` ends the fault.
     pub fn set_fault(&self, fault: Option<StoreFault>) {
         self.set_fault_after(0, fault);
     }
@@ -132,7 +132,7 @@ impl MemoryBook {
         (state.writes_left, state.fault) = (writes, fault);
     }
 
-    /// How often all joined topics were asked for.
+    /// Returns the number of times that all joined topics were listed.
     pub fn listed(&self) -> usize {
         self.state().listed
     }
@@ -224,7 +224,7 @@ impl TopicBook for MemoryBook {
         contact: PeerContact,
         at: UnixMs,
     ) -> Result<(), StoreError> {
-        // A node can learn this again, so a crash here shows nothing.
+        // This write is no crash point, because a node can learn a contact again.
         let mut state = if self.store.has_crashed() {
             self.writable()?
         } else {

@@ -1,8 +1,8 @@
-//! Clocks whose hands a test turns.
+//! Clocks that a test controls.
 //!
-//! Owns [`ManualClock`], which stands still unless told, and [`TokioClock`], which follows tokio's
-//! clock and therefore stands still with it. Must never read the machine's wall clock: a test
-//! that depends on the hour fails at night.
+//! [`ManualClock`] stands still until the test moves it. [`TokioClock`] follows tokio's clock, and
+//! so pauses with it. Must never read the machine's wall clock, or a test would depend on the time
+//! of day.
 
 use std::sync::{
     Arc, Mutex, MutexGuard,
@@ -51,7 +51,8 @@ impl Clock for ManualClock {
     }
 }
 
-/// Tokio's clock, read as wall time from a given moment on. With tokio's time paused both are.
+/// Tokio's clock, read as wall time from a given moment on. Pausing tokio's time pauses both the
+/// wall and the monotonic time.
 #[derive(Debug, Clone)]
 pub struct TokioClock {
     base: UnixMs,
@@ -70,7 +71,7 @@ impl TokioClock {
         }
     }
 
-    /// From now on the wall clock is so far ahead. Monotonic time goes on.
+    /// Sets how far the wall clock is ahead. Monotonic time is not affected.
     pub fn set_ahead_ms(&self, ahead_ms: i64) {
         self.ahead_ms.store(ahead_ms, Ordering::Relaxed);
     }

@@ -1,5 +1,5 @@
-//! What every store of events, topic book and network must do, as suites that run on the fakes and
-//! on the real adapters.
+//! The contract suites for stores, topic books and networks, which run on the fakes and on the real
+//! adapters.
 //!
 //! Owns one suite per port, and the events that the suites share. Must never look behind a port: a
 //! check asks for everything through the traits.

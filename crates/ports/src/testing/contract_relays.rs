@@ -49,7 +49,7 @@ pub async fn check_relays(
     let unknown = request(writer.as_mut(), 2, ParcelFilter::Id(EventId([9; 32]))).await;
     assert_eq!(unknown, []);
 
-    // Ann's comes first, and must be missing: her request was closed.
+    // Ann's parcel is stored first, and must not arrive, because its request was closed.
     request(reader.as_mut(), 2, ParcelFilter::Live(vec![bob.author()])).await;
     store(writer.as_mut(), &parcel(&ann, 2, now.secs(), now)).await;
     let live = parcel(&bob, 2, now.secs(), now);

@@ -27,7 +27,7 @@ pub struct MemoryFiles(Arc<Mutex<State>>);
 #[derive(Clone, Default)]
 struct State {
     user: HashMap<PathBuf, Bytes>,
-    /// What a file of the user becomes after the next peek.
+    /// The bytes that replace a user's file after the next peek.
     rewrites: HashMap<PathBuf, Bytes>,
     whole: BTreeMap<FileId, (Bytes, Outline)>,
     parts: BTreeMap<FileKey, BTreeMap<u32, Vec<u8>>>,
@@ -342,15 +342,16 @@ impl StagedFile for Staged {
     }
 }
 
-/// Takes whatever begins like a JPEG for a picture of 4 by 3. Encoding it anew removes [`Self::LOCATION`] from its end.
+/// A fake decoder. It treats anything that begins like a JPEG as a picture of 4 by 3 pixels.
+/// Encoding it again removes [`Self::LOCATION`] from its end.
 #[derive(Debug, Default)]
 pub struct FakePictures;
 
 impl FakePictures {
-    /// How a picture begins.
+    /// The first bytes of a fake picture.
     pub const JPEG: &[u8] = b"\xff\xd8\xff\xe0";
 
-    /// How a file ends that says where it was taken.
+    /// The last bytes of a fake file that has a location.
     pub const LOCATION: &[u8] = b"+35.0+135.8/";
 }
 

@@ -57,7 +57,7 @@ pub enum Request {
     Dial {
         /// For which topic.
         topic: SwarmId,
-        /// Whom.
+        /// The peer that was dialled.
         peer: PeerId,
         /// With these addresses.
         addresses: Vec<PeerAddress>,
@@ -72,27 +72,27 @@ pub enum Request {
     Call {
         /// In which topic.
         topic: SwarmId,
-        /// Whom.
+        /// The peer that was asked.
         peer: PeerId,
-        /// What.
+        /// The request.
         request: SyncRequest,
     },
     /// It asked a device of a private topic.
     AskGroup {
         /// About which topic.
         group: GroupId,
-        /// Whom.
+        /// The peer that was asked.
         peer: PeerId,
         /// With these addresses.
         addresses: Vec<PeerAddress>,
-        /// What.
+        /// The question.
         question: GroupQuestion,
     },
     /// It was told where a peer was reached before.
     Remember {
-        /// Who.
+        /// The peer's id.
         peer: PeerId,
-        /// Where.
+        /// Its addresses.
         addresses: Vec<PeerAddress>,
     },
     /// It was told that the machine may be elsewhere.
@@ -301,7 +301,7 @@ impl Hub {
         self.lock().link(topic, a, b, false);
     }
 
-    /// Ends two members' being neighbours.
+    /// Disconnects two neighbours.
     pub fn unlink(&self, topic: SwarmId, a: PeerId, b: PeerId) {
         self.lock().unlink(topic, a, b);
     }
@@ -788,7 +788,7 @@ impl TopicNetwork for FakeNetwork {
         }
     }
 
-    /// The fake wire is always the same one.
+    /// The fake network never changes.
     fn changes(&self) -> NetworkChanges {
         futures_util::stream::pending().boxed()
     }

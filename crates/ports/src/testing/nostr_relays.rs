@@ -1,4 +1,4 @@
-//! Nostr relays in memory, which misbehave as told.
+//! Nostr relays in memory, which misbehave as a test tells them to.
 
 use std::{
     collections::{BTreeMap, VecDeque},
@@ -35,15 +35,15 @@ pub enum Conduct {
     Replays,
     /// It stores all parcels, and serves none that this selects.
     Withholds(Arc<dyn Fn(&SignedEvent) -> bool + Send + Sync>),
-    /// It takes so many parcels in a minute.
+    /// It accepts only this many parcels in a minute.
     RateLimits(usize),
     /// It refuses every parcel with these words.
     Refuses(&'static str),
     /// It refuses every parcel by a `NOTICE` with these words, and sends no `OK`.
     RefusesByNotice(&'static str),
-    /// It takes so long for each `OK`.
+    /// It delays each `OK` by this time.
     ConfirmsLate(Duration),
-    /// It serves a parcel only so long after its `OK`.
+    /// It serves a parcel only this long after its `OK`.
     ShowsLate(Duration),
     /// It loses the first message of each connection.
     LosesFirstMessage,
@@ -113,7 +113,7 @@ struct Connection {
 }
 
 impl FakeRelays {
-    /// No relay yet. `clock` is that of the relays.
+    /// Creates an empty set of relays, which read the time from `clock`.
     pub fn new(clock: Arc<dyn Clock>) -> Self {
         let state = Arc::default();
         Self { clock, state }

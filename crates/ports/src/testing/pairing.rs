@@ -37,7 +37,7 @@ pub struct FakeLink {
 }
 
 impl FakeLink {
-    /// The same link, failing so for whoever uses this clone.
+    /// Returns a clone of the link that fails in this way.
     pub fn failing(&self, fault: LinkFault) -> Self {
         Self {
             fault: Some(fault),

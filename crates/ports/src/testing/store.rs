@@ -74,12 +74,12 @@ pub struct MemoryStore {
 
 #[derive(Default)]
 struct State {
-    /// When it was looked at last; each topic knows it too.
+    /// The time of the last access. Each topic has a copy of it.
     now: UnixMs,
     topics: HashMap<TopicId, Topic>,
     /// The plain topic of each chosen circle topic.
     plains: BTreeMap<TopicId, TopicId>,
-    /// Those of the book beside it.
+    /// The records of the book that shares this store.
     records: Records,
     user: Option<AuthorId>,
     /// The topics that have limits, and whether each is full.
@@ -89,7 +89,7 @@ struct State {
     files: BTreeMap<FileKey, FileRecord>,
     forgotten: Vec<ForgottenFile>,
     fault: Option<StoreFault>,
-    /// For so many more events.
+    /// The number of further events that fit on the fake disk.
     room: Option<usize>,
     commit_calls: Vec<(TopicId, Vec<EventId>, Origin)>,
     is_closed: bool,
@@ -133,7 +133,7 @@ struct Topic {
     resets_horizon: bool,
     is_private: bool,
     first_seen: BTreeMap<AuthorId, UnixMs>,
-    /// Events that came so far.
+    /// The number of events that have arrived so far.
     arrived: u64,
     /// The greatest arrival number of a post.
     last_arrival: u64,
@@ -146,7 +146,7 @@ struct Row {
     event: SignedEvent,
     /// The event as the sync set sees it, before others end it.
     alone: Member,
-    /// Its size, as the ceiling counts it.
+    /// Its size, as the quota counts it.
     bytes: u64,
     /// The root that it names, if it is a reply.
     named_root: Option<EventId>,
@@ -341,7 +341,7 @@ impl MemoryStore {
         }
     }
 
-    /// With a ceiling for each topic, in bytes.
+    /// With a quota for each topic, in bytes.
     #[must_use]
     pub fn with_ceiling(mut self, bytes: u64) -> Self {
         self.ceiling = Some(bytes);
@@ -408,13 +408,13 @@ impl MemoryStore {
         self.state().count_write()
     }
 
-    /// From now on every write fails and changes nothing; `None` heals.
+    /// Makes every write fail without changing anything. `None` ends the fault.
     pub fn set_fault(&self, fault: Option<StoreFault>) {
         self.state().fault = fault;
     }
 
-    /// From now on there is room for so many more events, and a commit of more than are left fails
-    /// with [`StoreError::DiskFull`]; `None` for any number.
+    /// Limits the fake disk to this many further events, or with `None` lifts the limit. A commit
+    /// that does not fit fails with [`StoreError::DiskFull`].
     pub fn set_room(&self, events: Option<usize>) {
         self.state().room = events;
     }
@@ -446,7 +446,7 @@ impl MemoryStore {
         self.state().commit_calls.clone()
     }
 
-    /// The ids that a topic holds, past all faults.
+    /// Returns the ids that a topic holds, ignoring all faults.
     pub fn ids(&self, topic: TopicId) -> BTreeSet<EventId> {
         let state = self.state();
         state
@@ -456,8 +456,8 @@ impl MemoryStore {
             .unwrap_or_default()
     }
 
-    /// Takes statements about the members of a private topic, which are nobody's own posts, and whose
-    /// events it keeps from now on. Returns whether events left or came back.
+    /// Stores a private topic's statements, which count as nobody's own events, and applies
+    /// `shut_out` and `let_in`. Returns whether events were set aside or brought back.
     pub(super) fn change_group(
         &self,
         change: &GroupChange,

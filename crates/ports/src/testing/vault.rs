@@ -133,7 +133,7 @@ impl FakeVault {
         self.state().remove_fault = Some(fault);
     }
 
-    /// Every fault is over.
+    /// Ends all faults.
     pub fn heal(&self) {
         let mut state = self.state();
         state.load_fault = None;
@@ -142,7 +142,7 @@ impl FakeVault {
         state.create_faults.clear();
     }
 
-    /// What is stored, past all faults.
+    /// Returns a stored entry, ignoring all faults.
     pub fn entry(&self, name: SecretName) -> Option<SecretBytes> {
         self.state().entries.get(&name).cloned()
     }
@@ -152,7 +152,7 @@ impl FakeVault {
         self.state().load_calls
     }
 
-    /// How often `create` was called, also in vain.
+    /// Returns the number of calls of `create`, including failed ones.
     pub fn create_calls(&self) -> usize {
         self.state().create_calls
     }

@@ -1,6 +1,6 @@
-//! Posts on their way to the output: the history, new ones, own ones, and what changed about them.
+//! Prints a chat's posts: the history, new posts, the user's own, and later changes to them.
 //!
-//! Owns their order and the days between them. Must never show a post twice.
+//! Decides their order, and prints the date where the day changes. Must never show a post twice.
 
 use std::time::Duration;
 
@@ -15,23 +15,28 @@ use tokio::time::Instant;
 use super::{Chat, shown::Change};
 use crate::{delivery::Delivery, language::say, quoting::argument, references::learn, render};
 
-/// Posts of the stored history that are shown at the start.
+/// The number of stored posts that the chat shows when it starts.
 pub(super) const HISTORY_SHOWN: u32 = 200;
 
-/// How long changes of posts are gathered: one that is fetched brings several.
+/// The time for which changes to posts are collected before they are printed. One sync can bring
+/// several changes to the same post.
 const CHANGES: Duration = Duration::from_millis(250);
 
 /// The delay before shown posts are marked as read, so that many of them cost one write.
 const MARK_READ_AFTER: Duration = Duration::from_millis(500);
 
-/// Changes of posts that are told one by one; of more only how many.
+/// The most changes that are printed one by one. The rest are only counted.
 const CHANGES_TOLD_MAX: usize = 10;
 
-/// A post that is older than this when it comes is history, and shown in its order.
+/// A post that is older than this when it arrives counts as history, and is sorted before it is
+/// shown.
 const LATE_MS: u64 = 10_000;
 
 impl Chat {
-    /// The newest stored posts. Those of a newcomer came this moment and may be followed by more.
+    /// Shows the newest stored posts.
+    ///
+    /// If the user has only just joined, the first sync may still bring more posts. So these wait
+    /// in `arrivals`, which sorts them together with the rest.
     pub(super) async fn show_history(&mut self, is_newcomer: bool) -> Result<(), Failure> {
         let query = ReadQuery::newest(&self.topic, HISTORY_SHOWN);
         let page = self.client.read(&query).await?;
@@ -51,14 +56,15 @@ impl Chat {
             self.remark(&render::earlier_posts(page.earlier.len()));
             self.show_page(&page.earlier).await?;
             self.remark(&render::newest_posts());
-            // `/older` goes on from the page.
+            // Make `/older` continue from the page of newest posts, not from the earlier posts
+            // above it.
             self.oldest = None;
         }
         self.show_newest(page.posts, Some(&page.topic)).await
     }
 
-    /// Events were skipped: shows the posts that came with them, and tells what changed about the
-    /// others.
+    /// Reads the newest posts again after the chat has missed some of the node's events. Shows the
+    /// new ones, and records changes to those that are already on the screen.
     pub(super) async fn catch_up(&mut self) -> Result<(), Failure> {
         let query = ReadQuery::newest(&self.topic, HISTORY_SHOWN);
         let posts = self.client.read(&query).await?.posts;
@@ -69,7 +75,8 @@ impl Chat {
         self.show_newest(posts, None).await
     }
 
-    /// With the `topic`, it also says where a move may have left messages behind.
+    /// Shows a page of the newest posts, oldest first. If `topic` is given, it also warns at the
+    /// point where messages may be missing because the topic was recreated.
     async fn show_newest(
         &mut self,
         mut posts: Vec<PostView>,
@@ -123,7 +130,8 @@ impl Chat {
             return Ok(());
         }
         let ids = posts.iter().map(|post| post.event.id()).collect();
-        // A topic that was left meanwhile shows them as they came.
+        // If the read fails, for example because the user has left the topic, show the posts as
+        // they arrived.
         let now = self
             .client
             .posts(&self.topic, ids)
@@ -146,7 +154,8 @@ impl Chat {
         }
     }
 
-    /// Tells what is shown otherwise now than it stands above.
+    /// Prints a line for each post on the screen that has since been edited, deleted or hidden, or
+    /// whose reactions have changed.
     pub(super) async fn show_changes(&mut self) -> Result<(), Failure> {
         self.changed_at = None;
         let ids: Vec<EventId> = std::mem::take(&mut self.changed).into_iter().collect();
@@ -212,7 +221,8 @@ impl Chat {
         self.own.add(post.event, delivery);
     }
 
-    /// Whether the post is still to be shown; then its day stands above it.
+    /// Records a post as shown, and prints the date above it if the day has changed. Returns
+    /// `false` if the post has been shown before.
     fn begin_post(&mut self, post: &PostView) -> bool {
         if !self.shown.add(post) {
             return false;
@@ -250,7 +260,8 @@ impl Chat {
         self.output.print(&line);
     }
 
-    /// Follows the edit or deletion `id` of a post, and says so if it has to wait.
+    /// Tracks the delivery of `id`, an edit or a deletion of `post`, and tells the user if it has
+    /// to wait.
     pub(super) async fn follow_change(&mut self, id: EventId, post: EventId, state: PostState) {
         let delivery = Delivery::of(&self.client, &self.topic, id, state, self.mailbox.is_on).await;
         if self.own.record_change(id, post, delivery) {
@@ -281,7 +292,7 @@ impl Chat {
     }
 }
 
-/// The name under which the screen replaces a post.
+/// Returns the key by which the screen finds a post's lines in order to replace them.
 fn name_of(id: EventId) -> u64 {
     let mut bytes = [0; 8];
     bytes.copy_from_slice(&id.0[..8]);

@@ -1,7 +1,7 @@
-//! What a store must say of entries: the same state whatever came when, and what lost.
+//! The contract for entries: every order of arrival gives the same winners and the same losers.
 //!
-//! Owns writes by several authors to few keys. Which of them counts is
-//! [`kukuri_domain::entry::EntryRank`]'s to say; here it is written out.
+//! The tests use writes by several authors to a few keys. [`kukuri_domain::entry::EntryRank`]
+//! decides which write wins, but the expected results are written out here.
 
 use std::{future::Future, ops::Deref, slice::from_ref};
 
@@ -199,7 +199,7 @@ async fn a_write_comes_back_as_it_was(store: &impl EventStore) {
     }
     let clock = store.entry_clock(TOPIC).await.expect("entry_clock");
     assert_eq!((clock.ms, clock.counter), (BASE.0 + 2, 7));
-    // How far it has come is known as of a post.
+    // A write has a delivery state, as a post does.
     let id = events[0].id();
     store
         .record_sent(TOPIC, vec![id], 3)
@@ -279,17 +279,18 @@ where
 async fn what_lost_leaves_the_set_after_its_time(store: &impl EventStore) {
     let kept = |ms| UnixMs(BASE.0 + LOST_KEPT_MS + ms);
     let old = write(1, "k", Some(b"old"), (10, 0));
-    // Long after: until then the old one is the greatest.
+    // The new write comes much later. Until then, the old one is the winner.
     let new = write(2, "k", Some(b"new"), (LOST_KEPT_MS + 500, 0));
     put(store, TOPIC, &[new, old], Origin::Peer).await;
     for (cut, count) in [(0, 1), (11, 1), (500, 1), (501, 1), (9_999, 1)] {
         let set = store.sync_summary(TOPIC, kept(cut), UnixMs(0)).await;
         assert_eq!(set.expect("a set").count, count, "at {cut}");
     }
-    // It is still there when somebody asks what it was.
+    // The old write is still in the key's history.
     let writes = store.entry_writes(TOPIC, key("k"), 9).await;
     assert_eq!(writes.expect("entry_writes").len(), 2);
-    // The greatest stays whatever the horizon, and what was surpassed before it does not count.
+    // The winner stays behind any horizon. A write that was replaced before the horizon does not
+    // count.
     let since = kept(501);
     let set = store.sync_summary(TOPIC, kept(9_999), since).await;
     assert_eq!(set.expect("a set").count, 1);
@@ -449,7 +450,7 @@ where
     for store in [&*store, &*never] {
         put(store, TOPIC, &before, Origin::Peer).await;
     }
-    // The set is in memory from now on.
+    // Load the sync set into memory, so that the withdrawal has to update it.
     let cuts = [0, 15, 31, AHEAD + 2, AHEAD + 9].map(|cut| UnixMs(BASE.0 + cut));
     let _ = store
         .sync_summary(TOPIC, cuts[0], UnixMs(0))
@@ -514,7 +515,7 @@ where
             .expect("nothing is left"),
         []
     );
-    // A member that holds one after all gives it back.
+    // A withdrawn write comes back if a member turns out to hold it.
     put(&*store, TOPIC, &stray[..1], Origin::Peer).await;
     assert_eq!(store.count(TOPIC).await.expect("count"), 6);
 }

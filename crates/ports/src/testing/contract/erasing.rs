@@ -1,4 +1,4 @@
-//! Erasing: what goes, when, and what must stay.
+//! The contract for erasing: which events are erased, when, and which must stay.
 
 use std::{collections::BTreeSet, ops::Deref, sync::Arc};
 
@@ -22,7 +22,7 @@ use crate::{
 pub(super) const HOUR_MS: u64 = 3_600_000;
 const YEAR_MS: u64 = 365 * 24 * HOUR_MS;
 
-/// What a store has of an event.
+/// The part of an event that a store still has.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Left {
     Whole,
@@ -108,7 +108,7 @@ fn write(key: &str, ms: u64, expires_at: Option<UnixMs>) -> VerifiedEvent {
     )
 }
 
-/// Erases all that is due so long after [`BASE`], by both clocks.
+/// Erases everything that is due `ms` after [`BASE`], by both clocks.
 pub(super) async fn erase_after(store: &impl EventStore, clock: &ManualClock, ms: u64) {
     clock.set(after(ms));
     let erase = async || store.erase_ended(Some(after(ms))).await.expect("erased");
@@ -233,7 +233,7 @@ async fn what_expired_goes_when_two_clocks_agree(store: &impl EventStore, clock:
         .await;
     assert!(again.expect("skipped").iter().all(|commit| !commit.is_new));
 
-    // A follower whose last post has gone gets the next one, whatever the clock says.
+    // A follower whose last post was erased still gets the next one, even if the clock goes back.
     clock.set(UnixMs(BASE.0 - HOUR_MS));
     put(store, TOPIC, &[tagged(1, 1, &[], "next", 0)], Origin::Peer).await;
     assert_eq!(
@@ -289,7 +289,7 @@ async fn a_deletion_may_come_first_or_lie_ahead(store: &impl EventStore, clock: 
         assert_eq!(left(store, TOPIC, &posts).await, expected);
     }
 
-    // What was queued under a clock that was ahead does not wait for that time.
+    // An event that was queued while the clock was ahead does not wait for that time.
     clock.set(after(YEAR_MS));
     let reaction = [about(&posts[0], 7, "+")];
     put(store, home(), &reaction, Origin::Peer).await;
@@ -298,13 +298,13 @@ async fn a_deletion_may_come_first_or_lie_ahead(store: &impl EventStore, clock: 
     assert_eq!(left(store, home(), &reaction).await, [Row]);
 }
 
-/// As a plain topic and its circle topics hold it.
+/// Several topics can hold one event, as a plain topic and its circle topics do.
 async fn an_event_is_whole_while_any_topic_needs_it(store: &impl EventStore, clock: &ManualClock) {
     let post = [tagged(1, 1, &[], "a heron", 0)];
     let deletion = [deletion(1, &post, 1)];
     put(store, TOPIC, &post, Origin::Peer).await;
     put(store, TOPIC, &deletion, Origin::Peer).await;
-    // The second topic takes it before it is erased, the third one after.
+    // The second topic receives the post before it is erased, and the third one afterwards.
     for (hour, topic) in [(1, OTHER), (3, home())] {
         put(store, topic, &post, Origin::Peer).await;
         erase_after(store, clock, hour * HOUR_MS).await;
@@ -326,7 +326,8 @@ async fn an_event_is_whole_while_any_topic_needs_it(store: &impl EventStore, clo
         assert_eq!(bytes(topic).await, bytes(TOPIC).await);
     }
 
-    // Its author leaves the circle, and only the deletion can move.
+    // The author is no longer approved. The post is erased, so only its deletion can be moved
+    // aside.
     let moved = store.transfer(OTHER, OTHER.aside(), deletion.to_vec(), true);
     moved.await.expect("moved");
     let set = store
@@ -456,7 +457,7 @@ async fn only_replaced_writes_under_the_prefix_go(store: &impl EventStore) {
     assert_eq!(left(store, OTHER, &writes).await, [Whole; 5]);
 }
 
-/// Events, each with what a backup has of it.
+/// Returns events, each with the part of it that a backup keeps.
 fn events_for_backup() -> Vec<(VerifiedEvent, Left)> {
     let lasting = signed(1, post(&[1], after(1)));
     let timed = signed(1, expiring(post(&[1, 2], BASE), BASE.secs() + 86_400));

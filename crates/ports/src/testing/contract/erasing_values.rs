@@ -1,4 +1,5 @@
-//! Erasing the writes to entries: whose go, when they leave the sync set, and when the disk.
+//! The contract for erasing writes to entries: whose writes are erased, when they leave the sync
+//! set, and when they leave the disk.
 
 use std::{ops::Deref, slice::from_ref, sync::Arc};
 

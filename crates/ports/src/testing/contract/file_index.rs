@@ -24,7 +24,7 @@ use crate::{
 const HOUR_MS: u64 = 3_600_000;
 
 /// Checks the promises of [`FileIndex`](crate::FileIndex). `make` returns a new, empty store each
-/// time, with a ceiling or without, and the book beside it.
+/// time, with a quota or without, and the book beside it.
 ///
 /// # Panics
 /// When a promise is broken.
@@ -195,7 +195,7 @@ async fn posts_entries_and_photos_use_files(store: &impl EventStore) {
         post(&[], at(5)),
         reaction,
         write(3, at(2), None),
-        // It has lost at once.
+        // This write loses as soon as it arrives.
         write(4, at(1), None),
         photo(PhotoOf::Person, Some(1), at(3)),
     ];

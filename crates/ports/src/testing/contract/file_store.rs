@@ -33,7 +33,7 @@ where
     previews_go_with_their_file(&*make()).await;
 }
 
-/// So many bytes. No two pieces of them are equal.
+/// Returns `len` bytes in which no two pieces are equal.
 pub fn file_bytes(len: usize) -> Bytes {
     let period = Vec::from_iter(0..251_u8);
     Bytes::from(period.repeat(len.div_ceil(251))).slice(..len)
@@ -137,7 +137,7 @@ async fn files_of_the_user_are_read(
             (has_location, Cleaning::None)
         );
     }
-    // It is no video, so it stays as it is.
+    // The file is not a video, so cleaning leaves it unchanged.
     for source in [
         FileSource::Path(path.clone()),
         FileSource::Cleaned(path.clone()),

@@ -41,7 +41,8 @@ impl<N: TopicNetwork> Pair<'_, N> {
         self.opener.ask_group(group, peer, at, question).await
     }
 
-    /// Asks, and decides with `reply`. Returns what was asked there, too.
+    /// Asks a question, and answers it with `reply`. Also returns the question as the other side
+    /// received it.
     async fn decide(
         &self,
         calls: &mut mpsc::Receiver<IncomingQuestion>,
@@ -173,7 +174,7 @@ async fn who_is_not_served_is_unknown<N: TopicNetwork>(pair: &Pair<'_, N>) {
     let mut calls = pair.accepter.serve_group(GROUP);
     assert!(earlier.recv().await.is_none(), "only one serves a topic");
     pair.is_unknown(OTHER).await;
-    // The server of the topic says nothing.
+    // The node that serves the topic drops the question without an answer.
     let silent = async { drop(calls.recv().await) };
     tokio::join!(pair.is_unknown(GROUP), silent);
     drop(calls);

@@ -1,4 +1,4 @@
-//! The contract of `ports::EventLog`: commits, receipts, deletions, the sync set and the ceiling.
+//! The contract of `ports::EventLog`: commits, receipts, deletions, the sync set and the quota.
 
 mod deletions;
 mod mailbox;

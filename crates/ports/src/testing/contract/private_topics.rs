@@ -1,7 +1,7 @@
-//! What a topic book and the store beside it must keep of private topics.
+//! The contract for the stored state of private topics.
 //!
-//! Owns a small topic of genuine statements. Whether statements count is `kukuri_domain::roster`'s
-//! matter; here they only have to be there, with the secrets that belong to them.
+//! The tests use a small topic of signed statements. `kukuri_domain::roster` decides whether
+//! statements count. Here they only have to be stored, with the secrets that belong to them.
 
 mod erasing;
 mod records;
@@ -125,7 +125,7 @@ async fn change(book: &impl TopicBook, change: &GroupChange) {
     changed.expect("a working book");
 }
 
-/// What is kept of the topic.
+/// Returns the stored state of the topic.
 async fn kept(book: &impl TopicBook, group: GroupId) -> Option<StoredGroup> {
     let groups = book.groups().await.expect("readable");
     let mut kept = groups.into_iter().filter(|kept| kept.group == group);
@@ -396,7 +396,7 @@ async fn events_of_people_who_never_came_in_leave_the_topic(
     assert_eq!(seen().await, (1, 0, 3));
     let summary = store.summary(topic, owner).await.expect("a summary");
     assert_eq!((summary.posts, summary.unread), (1, 0));
-    // What was on its way goes there too, and so does what comes a second time.
+    // An event that was in flight is set aside too, and so is one that arrives a second time.
     let late = signed(2, Draft::post(tag, "hello?", at(4)));
     let again = [late, gone[0].clone()];
     let commits = store.commit(topic, again.to_vec(), Origin::Peer).await;

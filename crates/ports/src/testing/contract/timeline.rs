@@ -147,7 +147,7 @@ pub(super) async fn found(store: &impl EventStore, query: &str) -> Vec<String> {
     found.iter().map(text).collect()
 }
 
-/// How much room it takes is the store's own matter.
+/// Returns the summary without its sizes, which differ between stores.
 pub(super) async fn summary(store: &impl EventStore, reader: u64) -> TopicSummary {
     TopicSummary {
         bytes: 0,
@@ -281,8 +281,7 @@ async fn words_of_every_script_are_found(store: &impl EventStore) {
 }
 
 async fn a_search_is_newest_first_and_pages(store: &impl EventStore) {
-    // They come in another order than they were written, several in the same millisecond, and
-    // some before the beginning of time as clocks tell it.
+    // The posts arrive out of order. Several share a millisecond, and one is dated at time 0.
     let mut posts: Vec<_> = (0..30).map(|i| post(i, "猫 cat", i / 3)).collect();
     posts.push(event(1, "old cat 猫", UnixMs(0)));
     posts.rotate_left(11);

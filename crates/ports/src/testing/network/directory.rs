@@ -35,7 +35,7 @@ pub struct FakeDirectory {
 struct Calls {
     /// Each record, and when it was put.
     records: BTreeMap<(SwarmId, Slot), (CallRecord, UnixMs)>,
-    /// Who reads none.
+    /// The peers that read no calls.
     deaf: BTreeSet<PeerId>,
 }
 

@@ -17,7 +17,7 @@ use crate::{
 /// Questions that may wait for one node.
 const CALLS_CAPACITY: usize = 64;
 
-/// When a node hears that it is unknown.
+/// The delay after which an unknown node gets its refusal.
 const UNKNOWN_AFTER: Duration = Duration::from_secs(1);
 
 impl FakeNetwork {
@@ -105,7 +105,7 @@ fn asked_with(question: GroupQuestion) -> GroupLog {
     }
 }
 
-/// What each side lacks: the opener first.
+/// Returns the statements that each side lacks, the opener's first.
 fn compared(
     opener: &GroupLog,
     accepter: &GroupLog,

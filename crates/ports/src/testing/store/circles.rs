@@ -8,7 +8,7 @@ use super::{MemoryStore, State};
 use crate::{Origin, PostState, Records, circles::plain_record};
 
 impl MemoryStore {
-    /// Takes over from the book beside it which circle topics are chosen.
+    /// Copies the choice of circle topics from the book's records.
     pub(in crate::testing) fn set_circles(&self, records: &Records) {
         let pair = |value: &Vec<u8>| {
             let circle = TopicId(value.as_slice().try_into().ok()?);

@@ -1,4 +1,4 @@
-//! The fake's erasing. One batch takes all that is due.
+//! The fake's erasing. One batch erases everything that is due.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -132,7 +132,8 @@ impl MemoryStore {
         }
     }
 
-    /// All stored events of all topics, past all faults: also ended ones, and those that lie aside.
+    /// Returns all stored events of all topics, including those that have ended or are set aside.
+    /// It ignores all faults.
     pub fn all_events(&self) -> Vec<SignedEvent> {
         let mut events = Vec::new();
         for topic in self.state().topics.values() {
@@ -146,7 +147,7 @@ impl MemoryStore {
 }
 
 impl State {
-    /// Makes erased events whole again that a further topic has just taken.
+    /// Restores the content of erased events that another topic has just received.
     pub(super) fn restore_erased(&mut self) {
         let mut arrived = Vec::new();
         for topic in self.topics.values() {
@@ -243,7 +244,7 @@ impl State {
 }
 
 impl Topic {
-    /// Queues what a new deletion names, or a new event whose deletion came first.
+    /// Queues the targets of a new deletion, or a new event whose deletion arrived first.
     pub(super) fn queue_deleted(&mut self, new: &SignedEvent, now: UnixMs, is_own: bool) {
         if ERASABLE_KINDS.contains(&new.kind()) {
             self.enqueue(new.id(), new.author(), now, false);

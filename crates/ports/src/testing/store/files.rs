@@ -20,7 +20,7 @@ use crate::{
     circles::{founders_record, merge_uses, topics_of_circles},
 };
 
-/// What the writes to one key say about the files of its values.
+/// The facts about one key's writes that decide which files its values still name.
 #[derive(Default)]
 struct KeyHistory {
     winner: Option<EntryRank>,

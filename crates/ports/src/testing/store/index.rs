@@ -1,7 +1,7 @@
 //! The fake's index of the events that end others, and the sync set that follows from it.
 //!
-//! Without them, each row's state would take a scan of all rows. Nothing is ever taken out of either: when
-//! rows go, both are built anew.
+//! Without them, each row's state would need a scan of all rows. Neither supports removal, so both
+//! are rebuilt when rows are removed.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +17,7 @@ use kukuri_domain::{
 use super::{Row, Topic};
 use crate::sync_set::SyncSet;
 
-/// What follows from the rows of a topic.
+/// The data that is derived from the rows of a topic.
 #[derive(Clone, Default)]
 pub(super) struct Index {
     /// The dates of the deletions by an author that name an event.
@@ -130,7 +130,7 @@ impl Index {
 }
 
 impl Topic {
-    /// A row of this topic as the set sees it, with what others did to it.
+    /// Returns a row's state in the sync set, after the deletions and replacements that affect it.
     pub(super) fn member(&self, row: &Row) -> Member {
         self.index.member(row)
     }

@@ -187,7 +187,7 @@ impl EventLog for MemoryStore {
     ) -> Result<(), StoreError> {
         self.write(topic, |t| {
             for id in ids {
-                // A broadcast that reached nobody tells nothing about an earlier one.
+                // A broadcast that reached nobody must not overwrite the record of an earlier one.
                 if let Some(own) = t.own_mut(&id).filter(|_| neighbours > 0) {
                     own.sent_to = neighbours;
                 }

@@ -24,7 +24,7 @@ pub(super) struct Marks {
 }
 
 impl MemoryStore {
-    /// Takes over from the book beside it that a topic was joined.
+    /// Records that the book has joined a topic, which ends the topic's history.
     pub(in crate::testing) fn record_joined(&self, topic: TopicId, at: UnixMs) {
         let mut state = self.state();
         state.topics.entry(topic).or_default().end_history(at);

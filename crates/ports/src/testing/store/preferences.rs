@@ -103,7 +103,7 @@ impl Topic {
         record.is_kept.then_some(record.at)
     }
 
-    /// Whether a post is kept, or what its author made of it.
+    /// Returns whether a row is a bookmarked post, or an edit of one.
     pub(super) fn is_bookmarked(&self, row: &Row) -> bool {
         let post = match row.event.meaning() {
             Meaning::Edit { target, .. } => target,

@@ -1,4 +1,4 @@
-//! What the posts of the fake store quote.
+//! The fake store's quotes.
 
 use kukuri_domain::{AuthorId, EventId, SignedEvent, UnixMs};
 
@@ -6,7 +6,7 @@ use super::{State, Topic};
 use crate::{PostState, ReplySummary, StoredPost, StoredQuote};
 
 impl State {
-    /// What a post of this topic quotes.
+    /// Returns the post that a post of this topic quotes.
     pub(super) fn quote(
         &self,
         t: &Topic,

@@ -1,4 +1,4 @@
-//! The fake's ceiling. It measures a topic anew after every commit.
+//! The fake's quota. It measures a topic anew after every commit.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +10,7 @@ use kukuri_domain::{
 use super::{Row, State, Topic};
 use crate::{AuthorBehind, FileKey, TopicSummary, horizon_max, kept_bytes, spared_authors};
 
-/// What an event takes beside its texts, about.
+/// The approximate overhead of an event beside its texts.
 const ROW_BYTES: u64 = 512;
 
 pub(super) fn bytes_of(event: &SignedEvent) -> u64 {
@@ -20,7 +20,7 @@ pub(super) fn bytes_of(event: &SignedEvent) -> u64 {
 }
 
 impl State {
-    /// Whether a topic is flooded, after all that could go by now has gone.
+    /// Returns whether a topic is still flooded after everything removable has been removed.
     pub(super) fn is_flooded(&mut self, ceiling: Option<u64>, id: TopicId) -> bool {
         let (Some(ceiling), Some(&(limits, _))) = (ceiling, self.limits.get(&id)) else {
             return false;
@@ -47,7 +47,7 @@ impl State {
         }
     }
 
-    /// Keeps a topic to the ceiling.
+    /// Keeps a topic to the quota.
     pub(super) fn keep_to(&mut self, ceiling: u64, id: TopicId) {
         let (Some(user), Some(topic)) = (self.user, self.topics.get(&id)) else {
             return;
@@ -94,7 +94,7 @@ impl State {
         spared_authors(authors.collect(), user, ceiling)
     }
 
-    /// Whether an event stays behind the horizon whoever is spared.
+    /// Returns whether an event stays behind the horizon even if its author is not spared.
     fn stays(&self, id: TopicId, row: &Row, user: AuthorId) -> bool {
         let topic = &self.topics[&id];
         let author = row.event.author();

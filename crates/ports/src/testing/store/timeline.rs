@@ -349,7 +349,7 @@ impl Topic {
         self.deleted_at(id, author).is_some()
     }
 
-    /// What the author of a post made of it, the latest first.
+    /// Returns the edits of a post by its author, the latest first.
     fn edits(&self, post: &Row) -> impl Iterator<Item = Edited> {
         let id = post.event.id();
         let author = post.event.author();
@@ -639,7 +639,7 @@ impl State {
         }
     }
 
-    /// Without what it quotes.
+    /// Builds a post as the reader sees it, without the post that it quotes.
     pub(super) fn seen_alone(&self, t: &Topic, row: &Row, reader: AuthorId) -> StoredPost {
         let id = row.event.id();
         let author = row.event.author();
@@ -721,7 +721,7 @@ impl State {
     }
 
     pub(super) fn profile_in(&self, t: &Topic, author: AuthorId) -> Option<StoredProfile> {
-        // The kind first: every post asks for its author's name.
+        // Check the kind first, because this runs for the author of every post.
         let is_profile = |row: &&Row| row.event.as_nostr().kind == nostr::event::Kind::Metadata;
         let told = t.rows.values().filter(is_profile);
         let told = told.filter(|row| row.event.author() == author);
@@ -729,7 +729,7 @@ impl State {
             Meaning::Profile(profile) => Some((row.event.order(), profile)),
             _ => None,
         });
-        // Of two at the same moment the lower id counts (NIP-01).
+        // Of two profiles with the same timestamp, the one with the lower id wins (NIP-01).
         let latest = told.max_by_key(|(order, _)| (order.at(), Reverse(order.id)));
         latest.map(|(order, profile)| StoredProfile {
             profile,

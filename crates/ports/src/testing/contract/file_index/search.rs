@@ -1,4 +1,4 @@
-//! Posts are found by what is said of their files, and never by the files' URLs.
+//! A search finds posts by the names and descriptions of their files, and never by the files' URLs.
 
 use kukuri_domain::{TopicId, VerifiedEvent, event::Draft, file::Attachment, search::SearchQuery};
 

@@ -1,7 +1,8 @@
-//! What a store with a ceiling must keep, and what it must let go.
+//! The contract of a store with a quota: which events it must keep, and which it must drop.
 //!
-//! Owns a long conversation of an hour for each post, in a private topic, which spares no author. Where
-//! the horizon comes to lie is the store's matter; that everything follows from it is checked here.
+//! The tests use a long conversation with one post an hour, in a private topic, which spares no
+//! author. The store chooses where the horizon lies. The checks make sure that everything else
+//! follows from it.
 
 mod limits;
 mod sparing;
@@ -57,7 +58,7 @@ fn old(author: u64, kind: u16, tags: &[&[&str]], text: &str, n: u64) -> Verified
     tagged_at(author, kind, tags, text, UnixMs(at(n).0 + HOUR_MS / 2))
 }
 
-/// Checks what a ceiling is to do. `make` returns a new store each time, with a ceiling or without and
+/// Checks what a quota is to do. `make` returns a new store each time, with a quota or without and
 /// with this clock, and the book beside it.
 ///
 /// # Panics
@@ -101,7 +102,7 @@ where
     assert_closed(closed.horizon(*HOME).await);
 }
 
-/// Waits until the store has done what the ceiling asks for; returns the horizon.
+/// Waits until the store has done what the quota asks for; returns the horizon.
 async fn settled(store: &impl EventStore) -> UnixMs {
     let reader = event(9, "", BASE).author();
     let settles = async {
@@ -114,7 +115,8 @@ async fn settled(store: &impl EventStore) -> UnixMs {
                 assert_eq!(summary.events, oldest);
                 return summary.horizon;
             }
-            // Removing is the store's own business; nothing tells of its end.
+            // Poll, because the store removes events in the background and does not report when it
+            // is done.
             sleep(Duration::from_millis(2)).await;
         }
     };
@@ -183,7 +185,7 @@ async fn the_oldest_go_with_all_that_hangs_on_them(store: &impl EventStore) {
         "the answer, the name, the statement"
     );
     assert_eq!(summary.unread, left + 1);
-    // What of an hour stays is a matter of the store: here about nine tenths of a third.
+    // The store decides how many posts stay: about nine tenths of the third that fits.
     assert!((60..115).contains(&left), "{left} posts");
 
     let page = Page {
@@ -202,7 +204,7 @@ async fn the_oldest_go_with_all_that_hangs_on_them(store: &impl EventStore) {
     assert_eq!(find("word0").await, 0);
     assert_eq!(find("early").await, 0);
 
-    // Nothing of that comes back, unless it stands in a place or is one's own.
+    // A dropped event does not come back, unless it is in a slot or was written here.
     let again = store.commit(*HOME, vec![root.clone()], Origin::Peer).await;
     assert!(!again.expect("no fault")[0].is_new);
     assert_eq!(held(store, &posts[..1]).await, [false]);
@@ -266,7 +268,7 @@ async fn own_events_wait_until_they_are_sent(store: &impl EventStore) {
     let first = settled(store).await;
     let unsent = store.unsent(*HOME, 9).await.expect("unsent");
     assert_eq!(stored_ids(&unsent), [own.id()]);
-    // Nobody compares it: it is before the horizon.
+    // The sync set leaves it out, because it lies before the horizon.
     let summary = store.sync_summary(*HOME, LAST, UnixMs(0)).await;
     let events = store.newest(*HOME, 1_000, None).await.expect("newest");
     let members = events.iter().map(|stored| stored.event.member());

@@ -1,7 +1,7 @@
-//! What a store must say of the sync set: the same whatever came when, and what the rules say.
+//! The contract for the sync set: every order of arrival gives the set that the rules demand.
 //!
-//! Owns events that end, end others or replace each other. The rules themselves are
-//! `kukuri_domain::event::membership`'s; which of the events belong is written out here.
+//! The tests use events that expire, delete others or replace each other.
+//! `kukuri_domain::event::membership` has the rules, but the expected members are written out here.
 
 use std::{future::Future, ops::Deref};
 
@@ -175,7 +175,7 @@ where
             for is_asked_before in [false, true] {
                 let store = make().await;
                 if is_asked_before {
-                    // What is in memory has to follow.
+                    // Load the sync set into memory, so that the commits have to update it.
                     let asked = store.sync_summary(TOPIC, LAST, UnixMs(0)).await;
                     asked.expect("a working store");
                 }
@@ -278,7 +278,7 @@ async fn a_member_with_the_same_set_holds_what_was_written_before(store: &impl E
         grown(complete(2, 1).await.expect("recorded")),
         expected(&[(0, 2)])
     );
-    // One that keeps less holds what was written since then.
+    // A peer with a later horizon confirms only the events that were written since then.
     let since = UnixMs(BASE.0 + 2_000)..LAST;
     let late = store
         .record_synced(TOPIC, PeerId([3; 32]), since, LAST)

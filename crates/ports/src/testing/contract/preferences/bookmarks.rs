@@ -1,4 +1,4 @@
-//! Posts that a reader keeps.
+//! The contract for bookmarks.
 
 use kukuri_domain::{TopicId, UnixMs, VerifiedEvent};
 
@@ -7,7 +7,7 @@ use crate::{
     testing::contract::{BASE, OTHER, TOPIC, assert_closed, author, event, put, tagged},
 };
 
-/// What the reader does with a post after so many seconds.
+/// Builds the record of a bookmark that was set or cleared `secs` seconds after the beginning.
 fn record(topic: TopicId, post: &VerifiedEvent, secs: u64, is_kept: bool) -> BookmarkRecord {
     BookmarkRecord {
         topic,
@@ -58,13 +58,13 @@ pub(super) async fn check(store: &impl EventStore) {
     assert_eq!(texts(&kept(store, 1, Some(30)).await), [Some("foreign")]);
     assert_eq!(texts(&kept(store, 9, Some(20)).await), [Some("corrected")]);
 
-    // What its author deletes later is still there, and says so.
+    // A bookmarked post that its author deletes later is still listed, and marked as deleted.
     let deletion = tagged(2, 5, &[&["e", &foreign.id().to_string()]], "", 2);
     put(store, OTHER, &[deletion], Origin::Peer).await;
     let all = kept(store, 9, None).await;
     let deleted = all[1].post.as_ref().and_then(|post| post.deleted_at);
     assert!(deleted.is_some(), "{all:?}");
-    // Whom the reader does not want to see is not among them.
+    // The bookmarks leave out posts of muted authors.
     store.mute(author(2)).await.expect("muted");
     assert_eq!(
         texts(&kept(store, 9, None).await),
@@ -72,7 +72,7 @@ pub(super) async fn check(store: &impl EventStore) {
     );
     store.unmute(author(2)).await.expect("shown again");
 
-    // Of two records the later counts, in whatever order they come; at the same time, the post is kept.
+    // Of two records, the later one wins in any order of arrival. On a tie, the bookmark stays.
     let removed = record(TOPIC, &first, 40, false);
     assert!(store.set_bookmark(removed.clone()).await.expect("recorded"));
     let earlier = record(TOPIC, &first, 39, true);

@@ -213,7 +213,7 @@ async fn a_mark_on_an_own_post_that_is_dated_ahead_moves_back(store: &impl Event
     let ahead = post(READER, "from next century", 100 * YEAR_SECS);
     arrive(store, &[&before]).await;
     put(store, TOPIC, std::slice::from_ref(&ahead), Origin::Local).await;
-    // A time at which the topic was joined may be as wrong.
+    // The end of the history may be dated ahead too.
     let ended = store.end_history(TOPIC, ahead.order().at()).await;
     ended.expect("end_history");
     read(store, &ahead, None).await;

@@ -17,7 +17,7 @@ use crate::{
     testing::contract::{BASE, OTHER, TOPIC, assert_closed, author, put, tagged, tagged_at},
 };
 
-/// Everything that is said.
+/// The events of the conversation.
 pub(super) struct Conversation {
     pub(super) root: VerifiedEvent,
     pub(super) answer: VerifiedEvent,
@@ -58,7 +58,8 @@ impl Conversation {
             tagged(1, 7, &[&["e", "junk"]], "+", 14),
             tagged(1, 7, &[&["e", &id]], &"x".repeat(65), 15),
             wrong.clone(),
-            // Their own, and what is not theirs to take back.
+            // Deletions of the author's own events, and one of other people's, which must not
+            // count.
             tagged(1, 5, &[&["e", &wrong.id().to_string()]], "", 21),
             tagged(1, 5, &[&["e", &taken_back.id().to_string()]], "oops", 22),
             tagged(2, 5, &[&["e", &id], &["e", &parent]], "mine!", 23),
@@ -86,7 +87,7 @@ impl Conversation {
         }
     }
 
-    /// In the order in which it was said.
+    /// Returns the events in the order in which they were written.
     pub(super) fn events(&self) -> Vec<VerifiedEvent> {
         let posts = [
             &self.root,
@@ -126,7 +127,7 @@ where
     a_closed_store_tells_nothing(&*make().await).await;
 }
 
-/// In which order a store gets what was said.
+/// The order in which a store receives the events.
 #[derive(Clone, Copy)]
 enum Order {
     AsSaid,
@@ -202,7 +203,7 @@ pub async fn what_is_seen_of_the_conversation(store: &impl EventStore, topic: To
     assert_eq!(reactions, [("+", 2), ("同感", 1)]);
     let own = |reactions: &[ReactionCount]| reactions.iter().map(|r| r.own).collect::<Vec<_>>();
     let approval = said.rest[0].id();
-    // Of two that say the same the later one counts.
+    // Of two equal reactions by one author, the later one counts.
     let same = said.rest[3].id();
     assert_eq!(own(&root.reactions), [Some(approval), Some(same)]);
 
@@ -336,7 +337,7 @@ where
         let thread = store.thread(TOPIC, root.id(), 9, author(9)).await;
         assert_eq!(seen_ids(&thread.expect("thread")), ids_of(all), "{order:?}");
     }
-    // Whatever the clocks of the authors say: this one answers what comes later.
+    // This reply is dated before the post that it answers, and still joins its thread.
     let store = make().await;
     let hasty = tagged(
         3,
@@ -350,7 +351,7 @@ where
     let thread = store.thread(TOPIC, root.id(), 9, author(9)).await;
     let expected = ids_of([&root, &hasty, &answer, &lazy, &lazier]);
     assert_eq!(seen_ids(&thread.expect("thread")), expected);
-    // As long as the first is missing, what is there is shown.
+    // While the root is missing, the stored replies are shown by themselves.
     let store = make().await;
     for post in [&lazier, &lazy, &answer] {
         put(&*store, TOPIC, std::slice::from_ref(post), Origin::Peer).await;
@@ -388,7 +389,7 @@ async fn what_was_taken_back_goes_after_a_day(store: &impl EventStore) {
         delete(&old, 2),
         delete(&answered, 2),
         delete(&recent, 0),
-        // Said again later: the first time counts.
+        // A second deletion of the same post. The time of the first one counts.
         delete(&old, 0),
         old.clone(),
         answered.clone(),

@@ -1,6 +1,6 @@
-//! Posts that their authors gave another text, and what a reader must see of them.
+//! The contract for edited posts.
 //!
-//! Owns its events, which are the same for every store and for the databases of earlier programs.
+//! Its events are the same for every store and for the databases of earlier releases.
 
 use std::{future::Future, ops::Deref};
 

@@ -10,7 +10,7 @@ use crate::{
     testing::contract::{BASE, TOPIC, author, put, tagged_at},
 };
 
-/// Something said so many seconds before [`BASE`], with these tags.
+/// Builds an event with these tags, dated `before` seconds before [`BASE`].
 fn said(who: u64, kind: u16, tags: &[&[&str]], text: &str, before: u64) -> VerifiedEvent {
     tagged_at(who, kind, tags, text, UnixMs(BASE.0 - before * 1_000))
 }
@@ -58,7 +58,7 @@ pub(super) async fn what_expired_is_not_seen(store: &impl EventStore) {
             page(false, None),
             &["quoted", "no end", "answer to nothing", "answer", "root"][..],
         ),
-        // An answer to a post that is gone stands for itself.
+        // A reply to an expired post is shown by itself.
         (
             page(true, None),
             &["quoted", "no end", "answer to nothing", "root"],
@@ -100,7 +100,7 @@ pub(super) async fn what_expired_is_not_seen(store: &impl EventStore) {
 
     let summary = store.summary(TOPIC, reader).await.expect("summary");
     assert_eq!((summary.posts, summary.unread), (5, 5));
-    // The newest that is there, not the newest that was.
+    // The last post is the newest one that has not expired.
     assert_eq!(summary.last_post_at, Some(UnixMs(BASE.0 - 20_000)));
     let own = store.summary(TOPIC, author(0)).await.expect("summary");
     assert_eq!((own.posts, own.unread), (5, 4));

@@ -1,4 +1,4 @@
-//! What others wrote for a reader: answers and reactions to their posts.
+//! The contract for the inbox: replies and reactions to a reader's posts.
 
 use kukuri_domain::{UnixMs, VerifiedEvent};
 
@@ -9,7 +9,7 @@ use crate::{
 
 const READER: u64 = 1;
 
-/// Why, by whom, how many others, and the text of the post; the newest first.
+/// An inbox item: its reason, its author, the number of other reactors, and the post's text.
 type Seen<'a> = (InboxReason, u64, u32, &'a str);
 
 async fn read(store: &impl EventStore, limit: u32, before: Option<UnixMs>) -> Vec<InboxItem> {
@@ -65,12 +65,12 @@ pub(super) async fn check(store: &impl EventStore) {
         direct.clone(),
         deeper,
         back.clone(),
-        // Of others among themselves, or by the reader.
+        // These are not for the inbox: others wrote them to each other, or the reader wrote them.
         answer(3, &foreign, &foreign, "to 2 alone", 13),
         answer(READER, &own, &direct, "thanks", 14),
         react(READER, &own, "+", 15),
         react(3, &foreign, "+", 16),
-        // Several to one post are one.
+        // Several reactions to one post form one item.
         react(2, &own, "+", 17),
         react(3, &own, "+", 18),
         react(3, &own, "同感", 19),
@@ -111,7 +111,7 @@ pub(super) async fn check(store: &impl EventStore) {
     assert_seen(&read(store, 2, None).await, &all[..2]);
     assert_seen(&read(store, 2, Some(items[1].at)).await, &all[2..4]);
 
-    // Whom the reader does not want to see is in no inbox.
+    // The inbox leaves out muted authors.
     store.mute(author(3)).await.expect("mute");
     let without = [all[0], all[1], (Reaction, 2, 0, "mine"), all[3], all[5]];
     assert_seen(&read(store, 9, None).await, &without);

@@ -1,4 +1,4 @@
-//! Posts that show other posts.
+//! The contract for quotes.
 
 use kukuri_domain::{
     UnixMs, VerifiedEvent,

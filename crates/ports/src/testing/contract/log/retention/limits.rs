@@ -89,7 +89,7 @@ pub(super) async fn a_full_topic_takes_only_posts(store: &impl EventStore) {
     let taken = take(store, TOPIC, mixed.clone()).await;
     assert_eq!(taken.expect("stored"), [false, true, false, true]);
 
-    // As after a start.
+    // Set the limits again, as a node does after a start.
     let is_full = store.set_limits(TOPIC, LIMITS).await.expect("limited");
     assert!(*is_full.borrow());
     let smaller = take(store, TOPIC, [entry(USER, "a", 1, 1)]).await;

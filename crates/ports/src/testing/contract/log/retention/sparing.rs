@@ -1,4 +1,4 @@
-//! What does not count towards a ceiling, and what stays behind a horizon.
+//! The events that do not count towards a quota, and those that stay behind a horizon.
 
 use std::slice::from_ref;
 
@@ -28,7 +28,8 @@ fn signed(who: u64, draft: Draft) -> VerifiedEvent {
     signed.expect("fine").verify().expect("genuine")
 }
 
-/// Waits until a topic fits its ceiling, and holds exactly `kept` of all that lies behind its horizon.
+/// Waits until a topic fits its quota, and holds exactly `kept` of all that lies behind its
+/// horizon.
 async fn swept(store: &impl EventStore, topic: TopicId, kept: &[VerifiedEvent]) -> TopicSummary {
     let mut kept = ids(kept);
     kept.sort();
@@ -130,7 +131,7 @@ pub(super) async fn a_public_topic_spares_its_earlier_authors(
     store: &impl EventStore,
     clock: &ManualClock,
 ) {
-    // A quarter of the ceiling has room for 26 to 28 of these posts.
+    // A quarter of the quota has room for 26 to 28 of these posts.
     let arrive = async |who: u64, count: u64| {
         clock.advance(1_000);
         let posts = (0..count).map(|n| event(who, "", UnixMs(at(0).0 + n)));
