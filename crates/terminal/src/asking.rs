@@ -17,7 +17,7 @@ use crate::screen;
 
 pub use paste::read_pasted;
 
-/// Whether there is somebody to ask.
+/// Returns whether a person is at the terminal, so that questions can be asked.
 pub fn has_terminal() -> bool {
     io::stdin().is_terminal() && io::stderr().is_terminal()
 }
@@ -50,7 +50,7 @@ pub fn take_standard_input() -> io::Result<File> {
     Ok(data.into())
 }
 
-/// Asks on the terminal. No answer is an empty one.
+/// Asks a question on the terminal. The end of input counts as an empty answer.
 pub async fn ask(question: String) -> Result<String, Failure> {
     let asked = tokio::task::spawn_blocking(move || {
         eprint!("{question}");

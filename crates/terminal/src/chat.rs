@@ -1,7 +1,7 @@
-//! The conversation: what is typed goes to the node, what happens in the topic to the output.
+//! The chat: it sends typed lines to the node, and prints what happens in the topic.
 //!
-//! Owns what was shown already and how far own posts have come. Must never show a post that is
-//! not stored, nor one twice.
+//! Tracks which posts have been shown, and the delivery of the user's own. Must never show a post
+//! that is not stored, nor show one twice.
 
 mod arrivals;
 mod clock;
@@ -57,19 +57,20 @@ use timer::TimerWatch;
 pub use files::CopyFile;
 pub use output::{Output, open_terminal};
 
-/// Posts that are worth a bar while they are fetched: fewer come within a second.
+/// The number of posts from which a fetch shows a progress bar. Fewer arrive within a second.
 const PROGRESS_FROM: u64 = 500;
 
-/// When it is said that nobody was found so far, although some source is still being asked.
+/// The time after which the chat says that it has found nobody, even if a source is still
+/// searching.
 const ALONE_AFTER: Duration = Duration::from_secs(6);
 
-/// How long the end of the input waits for somebody to hold what was posted.
+/// The longest wait, at the end of the input, for another member to store the user's posts.
 const HAND_OVER_MAX: Duration = Duration::from_secs(5);
 
 /// How the conversation ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Ended {
-    /// By the user's wish.
+    /// The user quit.
     Left,
     /// By Ctrl-C or a signal.
     Interrupted,
@@ -85,17 +86,18 @@ pub struct Chat {
     shown: Shown,
     is_talk: bool,
     first_messages: FirstMessages,
-    /// What was written before is history, however late it comes.
+    /// When the chat began. Posts that were written earlier count as history, however late they
+    /// arrive.
     began_at: UnixMs,
     last_at: Option<UnixMs>,
     /// The oldest post that was shown.
     oldest: Option<EventOrder>,
     /// The newest post that was shown.
     newest: Option<EventOrder>,
-    /// When the posts that a terminal has shown since the last time are marked as read.
+    /// When the posts that the terminal has shown are next marked as read.
     mark_read_at: Option<Instant>,
     arrivals: Arrivals,
-    /// Posts about which something else is to be shown now, and when.
+    /// The shown posts that may have changed. `changed_at` is when those changes are printed.
     changed: BTreeSet<EventId>,
     changed_at: Option<Instant>,
     key_requests: KeyRequests,
@@ -105,14 +107,14 @@ pub struct Chat {
     own: OwnPosts,
     transfers: Transfers,
     members: Members,
-    /// The topic was left for good.
+    /// Whether the user has left the topic.
     has_left: bool,
-    /// When it is said that nobody is here; `None` once it was.
+    /// When to say that nobody is here. `None` once that has been said.
     alone_at: Option<Instant>,
     clock: ClockWatch,
-    /// Whether it was said that another process uses the keys of this profile.
+    /// Whether the user has been warned that another process uses this profile's keys.
     is_copy_told: bool,
-    /// The last line, if it was not posted because it has a ticket or a key in it.
+    /// The last line, if it was not posted because it contains an invite or a key.
     held_back: Option<String>,
     /// The last line, if it was refused because of the clock. Sending it again overrules that.
     late_line: Option<String>,
@@ -120,7 +122,7 @@ pub struct Chat {
     leaving_by: Option<Instant>,
 }
 
-/// What happened.
+/// The event that woke the chat's loop.
 enum Step {
     Typed(Option<Typed>),
     Event(Box<Option<TopicEvent>>),
@@ -131,7 +133,8 @@ enum Step {
 }
 
 impl Chat {
-    /// A conversation in a topic. `has_commands` says that a person types, who can name posts.
+    /// Creates a chat in a topic. `has_commands` means that a person is typing, and so can use
+    /// commands that name posts.
     pub fn new(
         client: Client,
         topic: NamedTopic,
@@ -143,7 +146,7 @@ impl Chat {
             zone: Local,
             own: client.author(),
             has_colours: output.has_colours(),
-            // Where nobody types commands there is nothing to name a post for.
+            // Show ids only if commands can use them.
             has_ids: has_commands,
             seen: if has_commands {
                 Seen::with_labels()
@@ -190,7 +193,7 @@ impl Chat {
         }
     }
 
-    /// Talks in the topic, which was just joined, until the user leaves.
+    /// Runs the chat in a topic that was just joined, until the user leaves.
     pub async fn run(
         &mut self,
         joined: &TopicView,
@@ -221,7 +224,8 @@ impl Chat {
         }
     }
 
-    /// Says where and who one is and what is looked for; shows the stored history.
+    /// Prints the topic, the user's identity and the state of discovery, and then the stored
+    /// history.
     async fn begin(&mut self, joined: &TopicView) -> Result<TopicEvents, Failure> {
         let is_newcomer = joined.posts == 0;
         let events = self.client.subscribe(&self.topic).await?;
@@ -260,7 +264,7 @@ impl Chat {
         }
     }
 
-    /// What was shown was read.
+    /// Marks the posts that were shown as read.
     async fn mark_read(&self) -> Result<(), Failure> {
         let Some(newest) = self.newest.filter(|_| !self.output.is_gone()) else {
             return Ok(());
@@ -277,9 +281,10 @@ impl Chat {
                 .await
         };
         match marking.await {
-            // A topic that was left is not known here any more.
+            // The node no longer knows a topic that the user has left.
             Err(failure) if self.has_left && failure.code == Code::NotJoined => Ok(()),
-            // The newest is an own line that waits for its talk to open, or it has disappeared.
+            // The newest post has disappeared, or is an own message that waits for its direct
+            // message to open.
             Err(failure) if failure.code == Code::NoEvent => Ok(()),
             marked => marked,
         }
@@ -385,7 +390,8 @@ impl Chat {
         Ok(None)
     }
 
-    /// The secret in a typed line, unless the user sends that line for the second time in a row.
+    /// Returns the kind of secret that a typed line contains, unless the user sends that line for
+    /// the second time in a row.
     fn hold_back(&mut self, text: &str) -> Option<SecretKind> {
         let is_repeated = self.held_back.take().as_deref() == Some(text);
         let kind = SecretKind::in_text(text).filter(|_| !is_repeated)?;
@@ -393,8 +399,8 @@ impl Chat {
         Some(kind)
     }
 
-    /// Posts. What is wrong with this post alone is told; a database that takes no posts ends a
-    /// chat through pipes, whose lines would be lost one by one.
+    /// Posts a line. An error that concerns only this post is printed. If the database accepts no
+    /// posts, a piped chat ends, because it would otherwise lose its lines one by one.
     async fn post(&mut self, text: &str, typed: &str) -> Result<(), Failure> {
         let timer_ms = self.shown_timer_ms();
         let posted = self
@@ -438,13 +444,14 @@ impl Chat {
                     self.show_post(&post);
                 }
             }
-            // A request for a new key and the first messages of a talk are announced by an id, too.
+            // The node also uses this event for a request for a new key, and for the first messages
+            // of a direct message.
             TopicEvent::PostChanged { id } if !self.shown.holds(id) => {
                 self.show_key_requests().await;
                 self.look_for_first_messages().await?;
             }
             TopicEvent::PostChanged { id } => self.record_change(id),
-            // Entries are no part of the talk.
+            // The chat does not show the key-value store.
             TopicEvent::Entry { .. } => {}
             TopicEvent::Profile { author } => {
                 self.learn_name(&author);
@@ -459,7 +466,7 @@ impl Chat {
                 after_ms,
                 search_ms,
             } => {
-                // Without the list somebody came all the same, and is shown without a name.
+                // If the list cannot be read, announce the peer without a name.
                 let peers = self.client.peers(&self.topic).await.unwrap_or_default();
                 match peers.iter().find(|view| view.id == peer) {
                     Some(view) => self.meet(view),
@@ -522,7 +529,7 @@ impl Chat {
             | TopicEvent::File { .. }
             | TopicEvent::Operation { .. }
             | TopicEvent::Read => {}
-            // It was renamed.
+            // The topic was renamed.
             TopicEvent::TopicJoined => self.topic = self.client.topic(&self.topic).await?.named(),
             TopicEvent::TopicLeft => self.has_left = true,
             TopicEvent::Newcomers => self.community.record_newcomer(),
@@ -549,7 +556,8 @@ impl Chat {
             self.show_changes().await?;
         }
         if self.mark_read_at.take_if(|at| *at <= now).is_some() {
-            // A full disk must not end the chat. Its end marks the posts again, and reports a failure.
+            // A full disk must not end the chat. When the chat ends, it marks the posts again and
+            // reports any failure.
             let _ = self.mark_read().await;
         }
         if self.community.count_at.is_some_and(|at| at <= now) {
@@ -588,7 +596,7 @@ impl Chat {
         Ok(())
     }
 
-    /// Says what speaks against this machine's clock.
+    /// Prints any new warning about this machine's clock, or about a copy of this profile.
     async fn show_clock(&mut self) -> Result<(), Failure> {
         let topic = self.client.topic(&self.topic).await?;
         if let Some(line) = self.clock.news(&topic.clock) {
@@ -603,7 +611,7 @@ impl Chat {
         Ok(())
     }
 
-    /// Records what a person is called, and tells what has waited for their name.
+    /// Records a person's name, and prints the notices that were waiting for it.
     fn learn_name(&mut self, author: &AuthorView) {
         self.render.seen.name(author);
         for news in self.members.release_changes(author) {
@@ -647,18 +655,18 @@ impl Chat {
         });
     }
 
-    /// What a member is called.
+    /// Returns the name to show for a peer.
     fn who(&self, peer: PeerId) -> String {
         self.render.person(self.members.author_of(peer))
     }
 
-    /// Says something that is no post.
+    /// Prints a remark of the program, dimmed.
     fn remark(&self, text: &str) {
         let rows = self.render.layout.remark(text, self.output.columns());
         self.output.print(&self.render.remark(&rows));
     }
 
-    /// The same in the colour of posts.
+    /// Prints a remark of the program in the colour of posts.
     fn remark_plainly(&self, text: &str) {
         let rows = self.render.layout.remark(text, self.output.columns());
         self.output.print(&rows);

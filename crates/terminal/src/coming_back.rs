@@ -1,11 +1,13 @@
-//! What a private topic still lacks after a loss: an answer, a member who knows this device, or a move.
+//! The warnings of a private topic after a lost device: no member has answered, a member does not
+//! know this device, or the topic was recreated.
 
 use kukuri_application::views::{MemberWarning, Standing, TopicView};
 use kukuri_node::Client;
 
 use crate::{language::say, quoting::name_or_id, references::tell_apart, render, text::with_sign};
 
-/// The topic's warnings after a loss. None if this device is not in, or the node cannot tell.
+/// Returns the topic's warnings after a loss. There are none if this device is not a member, or if
+/// the node cannot tell.
 pub async fn warnings(client: &Client, topic: &TopicView) -> Vec<MemberWarning> {
     if topic.standing != Some(Standing::In) {
         return Vec::new();
@@ -14,7 +16,8 @@ pub async fn warnings(client: &Client, topic: &TopicView) -> Vec<MemberWarning> 
     members.map(|view| view.loss_warnings).unwrap_or_default()
 }
 
-/// The lines of `status` and of the chat for the [`warnings`], and for a topic that is replaced or a talk that is lost.
+/// Returns the lines of `status` and of the chat for the [`warnings`], for a recreated topic, and
+/// for a direct message that is lost.
 pub async fn lines(client: &Client, topic: &TopicView) -> Vec<String> {
     let mut warnings = warnings(client, topic).await;
     for warning in &mut warnings {
@@ -41,7 +44,7 @@ pub async fn talk_warning(client: &Client, topic: &TopicView) -> Option<String> 
     if talk.has_lost_device {
         return Some(render::talk_lost(&talk.with));
     }
-    // A node that cannot tell must not stop the message.
+    // If the requests cannot be read, give no warning rather than stop the message.
     let requests = client.requests().await.ok()?;
     let mut restarts = requests.iter().filter(|it| it.anew_words.is_some());
     let is_asked = restarts.any(|request| request.by.pubkey == talk.with.pubkey);

@@ -45,7 +45,7 @@ impl Console {
         self.columns
     }
 
-    /// Posts for this reader, with their ids.
+    /// Creates a renderer for this reader that shows posts with their ids.
     pub fn render(&self, own: AuthorId) -> Render<Local> {
         Render {
             zone: Local,
@@ -84,7 +84,7 @@ impl Console {
         self.bytes(format!("{lines}\n").as_bytes())
     }
 
-    /// Prints bytes as they are. Must not be called with those of others for a terminal.
+    /// Prints bytes unchanged. Must not be used to print other people's bytes to a terminal.
     pub fn bytes(&self, bytes: &[u8]) -> Result<(), Failure> {
         let mut out = io::stdout().lock();
         match out.write_all(bytes).and_then(|()| out.flush()) {
@@ -100,14 +100,14 @@ impl Console {
         }
     }
 
-    /// Says something to a person that is no part of the answer.
+    /// Prints a remark on standard error, unless the output is JSON.
     pub fn remark(&self, text: &str) {
         if !self.is_json {
             aside(text);
         }
     }
 
-    /// Warns on standard error, also a program that reads JSON.
+    /// Prints a warning on standard error, as JSON if the output is JSON.
     pub fn warn(&self, text: &str) {
         aside(&if self.is_json {
             escape_json(&json!({ "warning": text }).to_string())
@@ -116,7 +116,8 @@ impl Console {
         });
     }
 
-    /// Waits until nobody reads the output any more. A terminal that is gone is told by a signal.
+    /// Waits until nobody reads the output any more. For a terminal it waits for ever, because a
+    /// signal reports its end.
     pub async fn reader_gone(&self) {
         if self.is_terminal {
             std::future::pending().await
@@ -148,7 +149,7 @@ pub fn enable_escape_sequences() {
 
 /// Says something on standard error.
 pub fn aside(text: &str) {
-    // Its reader may have left (`2>&1 | head`), which is no reason to end, or to panic.
+    // The reader may have gone (`2>&1 | head`), which is no reason to exit or to panic.
     let _ = writeln!(io::stderr(), "{text}");
 }
 

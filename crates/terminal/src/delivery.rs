@@ -23,7 +23,7 @@ pub struct Delivery {
 }
 
 impl Delivery {
-    /// Asks the node whose the peers are that hold an event, and whether it is in the mailbox.
+    /// Asks the node which people hold an event, and whether it is in the mailbox.
     pub async fn of(
         client: &Client,
         topic: impl Into<TopicRef>,
@@ -83,7 +83,7 @@ impl Delivery {
     }
 }
 
-/// What stands beside an own post: "stored here · 3 of 4 have it".
+/// Returns the mark beside an own post, such as "stored here · 3 of 4 have it".
 pub fn mark(delivery: DeliveryView) -> String {
     let who = match (delivery.reach, delivery.confirmed.zip(delivery.people)) {
         (Reach::Waiting, _) if delivery.is_in_mailbox => in_the_mailbox(),
@@ -129,7 +129,7 @@ pub fn is_only_in_mailbox(delivery: DeliveryView) -> bool {
     delivery.is_in_mailbox && delivery.reach == Reach::Waiting
 }
 
-/// The words for the dot.
+/// Returns the mark of an event that is in the mailbox.
 pub fn in_the_mailbox() -> String {
     say!("in the mailbox", "メールボックスに入りました")
 }

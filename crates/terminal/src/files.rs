@@ -35,7 +35,8 @@ use crate::{
 pub fn path_for_node(path: &Path) -> Result<String, Failure> {
     let file = text::one_line(&path.display().to_string());
     let absolute = std::path::absolute(in_home_folder(path)).and_then(|path| {
-        // In the node's process, /dev/stdin is the node's own.
+        // Resolve these paths here, because in the node's process /dev/stdin would be the node's
+        // own.
         if path.starts_with("/dev") || path.starts_with("/proc") {
             path.canonicalize()
         } else {

@@ -1,6 +1,7 @@
-//! The first messages of a talk that has not opened, among its posts.
+//! Merges the first messages of a direct message that has not opened with its posts.
 //!
-//! Owns which of them were printed. Must never print a post again that was printed as a first message.
+//! Tracks which of them were printed. Must never print a post again that was printed as a first
+//! message.
 
 use std::collections::BTreeMap;
 
@@ -8,22 +9,24 @@ use kukuri_application::views::{FirstLine, Hold, PostView, TopicView};
 use kukuri_domain::{AuthorId, TopicRef, UnixMs};
 use kukuri_node::{Client, Failure};
 
-/// The first messages of one talk on their way to the output.
+/// The first messages of one direct message that are due or already printed.
 #[derive(Debug, Default)]
 pub struct FirstMessages {
-    /// Oldest first.
+    /// The messages to print, oldest first.
     due: Vec<FirstLine>,
     printed: BTreeMap<(AuthorId, UnixMs), FirstLine>,
-    /// The time of the newest printed message that the node takes for unseen.
+    /// The time of the newest printed message that the node still counts as unseen.
     unmarked: Option<UnixMs>,
     hold: Option<Hold>,
-    /// Whether the first messages of the talks that this one has replaced are printed too.
+    /// Whether to print the first messages of the earlier direct messages that this one has
+    /// replaced.
     has_earlier: bool,
 }
 
 impl FirstMessages {
-    /// For an output that begins with the newest `limit` posts of a topic. If those are all of its posts, the output
-    /// has the first messages of earlier talks too.
+    /// Creates the state for an output that begins with the newest `limit` posts of a topic. If
+    /// those are all of its posts, the output includes the first messages of earlier direct
+    /// messages too.
     pub fn among_newest(limit: u32, topic: &TopicView) -> Self {
         Self {
             has_earlier: topic.posts <= u64::from(limit),
@@ -71,14 +74,15 @@ impl FirstMessages {
         message.is_some_and(|message| message.text == post.text() && message.files == 0)
     }
 
-    /// Why own messages wait, unless that was said last.
+    /// Returns the reason why own messages are held back, unless the last call returned the same.
     pub fn take_hold(&mut self, topic: &TopicView) -> Option<Hold> {
         let hold = topic.talk.as_ref().and_then(|talk| talk.hold);
         let last = std::mem::replace(&mut self.hold, hold);
         hold.filter(|_| hold != last)
     }
 
-    /// Tells the node what was printed. Without a node nothing is written for reading alone.
+    /// Marks the printed messages as seen. It does nothing without a running node, so that reading
+    /// alone never writes.
     ///
     /// # Errors
     /// Those of [`Client::mark_lines_seen`].

@@ -16,8 +16,8 @@ pub fn link_of(topic: &TopicView) -> String {
     link.to_string()
 }
 
-/// Makes the user the founder, welcomes these people, and posts the link if that is wanted. With `inherits`, the
-/// earlier founder's page and hidden people stay.
+/// Makes the user the founder, approves these people, and posts the link if `posts_link` is set.
+/// With `inherits`, the earlier founder's page and hidden people stay.
 pub async fn found(
     client: &Client,
     topic: &TopicView,
@@ -55,7 +55,8 @@ pub async fn question(
     Ok(text)
 }
 
-/// One line for each founder who has welcomed the user, in a topic where they follow nobody.
+/// Returns a line for each founder who has approved the user, in a topic where the user follows
+/// nobody.
 pub async fn offers(client: &Client, topic: &NamedTopic) -> Vec<String> {
     // An offer is only a hint, and is in the inbox too.
     let founders = client.founders(topic).await.unwrap_or_default();
@@ -65,7 +66,8 @@ pub async fn offers(client: &Client, topic: &NamedTopic) -> Vec<String> {
         .collect()
 }
 
-/// The person whom a moderator means. If the name fits several, the failure says what each is in this topic.
+/// Finds the person whom a moderator has named. If the name fits several, the failure lists each
+/// one's role in this topic.
 pub async fn person_in(
     client: &Client,
     topic: impl Into<TopicRef>,

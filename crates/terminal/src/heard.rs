@@ -17,7 +17,7 @@ pub const CONNECTED_WITHIN: Duration = Duration::from_secs(2);
 /// How often the node is asked. It sends no event when a member has heard.
 const POLL_EVERY: Duration = Duration::from_millis(50);
 
-/// How far this device's latest change in a private topic has come.
+/// The delivery state of this device's latest change in a private topic.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Heard {
     /// A device of another person has it.
@@ -66,7 +66,8 @@ impl Heard {
         }
     }
 
-    /// The same after a leave of a topic that `had_mailbox`. The node forgets the relays when it has tried them.
+    /// Adjusts the state after leaving a topic that `had_mailbox`. The node forgets the relays once
+    /// it has tried them, so it can no longer report them.
     #[must_use]
     pub fn after_leave(self, had_mailbox: bool) -> Self {
         if had_mailbox && self == Self::NotYet {
@@ -138,14 +139,15 @@ pub async fn wait_for_all(client: &Client, topics: &[TopicRef], timeout: Duratio
         for topic in topics {
             wait_for_member(client, topic, deadline).await;
         }
-        // The members who are away need the mailbox all the same.
+        // Keep waiting for the mailbox, because absent members still need it.
         false
     };
     let mailboxes = mailbox::flush_logs(client, topics, mailbox::patience(timeout));
     mailbox::wait_for_both(members, mailboxes).await;
 }
 
-/// Once an own device has the change, it waits only for members who are connected.
+/// Waits until a member has heard of the change. Once an own device has it, the wait is cut to the
+/// time that a connected member needs.
 async fn wait_for_member(client: &Client, topic: &TopicRef, mut deadline: Instant) {
     while let Ok(view) = client.heard(topic).await {
         if view.heard || !view.has_others || Instant::now() >= deadline {

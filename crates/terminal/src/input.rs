@@ -18,19 +18,20 @@ use tokio::sync::mpsc;
 
 use crate::{console, language::say, render, screen::Typed};
 
-/// Lines that were read and wait to be taken; a fast writer waits for the disk.
+/// The most lines that are read ahead. A fast writer then has to wait for the disk.
 const LINES_CAPACITY: usize = 64;
 
 /// Bytes of a line that are kept. It is more than a post or a value can have, so that a longer line
 /// is refused as a whole and never cut.
 const LINE_BYTES_MAX: usize = 256 * 1024;
 
-/// Reads on a thread of its own, which sleeps in the system and may end only with the process.
+/// Reads standard input on a thread of its own. The thread blocks in the system, and may end only
+/// with the process.
 pub fn read_lines() -> mpsc::Receiver<Typed> {
     let (sender, receiver) = mpsc::channel(LINES_CAPACITY);
     std::thread::spawn(move || {
         let send = |typed| sender.blocking_send(typed).is_ok();
-        // An input that fails has ended too.
+        // A read error counts as the end of the input.
         let _ = split_lines(io::stdin().lock(), send);
         send(Typed::End);
     });
@@ -109,8 +110,8 @@ pub fn not_text(why: NotText) -> Failure {
     not_text_in(&standard_input(), why)
 }
 
-/// Says that something was read from standard input although neither `-` nor a file asked for it: in
-/// a loop over the lines of a file these were its other lines.
+/// Warns that standard input was read although neither `-` nor a file asked for it. In a shell loop
+/// over the lines of a file, this has consumed the remaining lines.
 pub fn tell_of_unasked(bytes: usize, is_json: bool) {
     if io::stdin().is_terminal() {
         return;

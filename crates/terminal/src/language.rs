@@ -1,8 +1,8 @@
-//! In which language the program speaks to people: English, or Japanese where the locale says so.
+//! The language of the program's messages: English, or Japanese if the locale says so.
 //!
-//! Owns the choice. Both wordings of a line stand where it is said, as in the catalogue of
-//! `application`. Must never touch what programs read: with `--json` the language is English, and
-//! codes, logs and files are made without asking here.
+//! Both wordings of a line stand where it is printed, as in the catalogue of `application`. The
+//! language must never affect what programs read: with `--json` it is English, and codes, logs and
+//! files do not depend on it.
 
 #[cfg(test)]
 mod tests;
@@ -50,7 +50,7 @@ thread_local! {
     static IN_TEST: std::cell::Cell<bool> = const { std::cell::Cell::new(false) };
 }
 
-/// From now on the program speaks this language.
+/// Sets the language for the rest of the process.
 pub fn choose(language: Language) {
     IS_JAPANESE.store(language == Language::Japanese, Ordering::Relaxed);
 }
@@ -100,8 +100,9 @@ pub fn pick(en: &'static str, ja: &'static str) -> &'static str {
     if is_japanese() { ja } else { en }
 }
 
-/// Fills the named places of a text, and adds the profile's flags to its commands. A value is taken as
-/// it is, whatever it looks like. After a `#` it is a topic, and gets its own sign.
+/// Fills the named placeholders of a text, and adds the profile's flags to its commands. Values are
+/// inserted verbatim. A value after a `#` is a topic's name, and gets that topic's own sign
+/// instead.
 pub fn filled(text: &str, values: &[(&str, &dyn Display)]) -> String {
     let flags = ProfileFlags::of_process();
     let mut filled = String::new();

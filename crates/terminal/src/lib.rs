@@ -1,9 +1,9 @@
-//! What a person at a terminal sees, reads and types.
+//! The terminal front end: what a person at a terminal sees and types.
 //!
-//! Owns the choice of language, the lines that views become, the chat with its screen, the editor with
-//! its completion, and the end by Ctrl-C. It asks a node through [`kukuri_node::Client`] alone.
-//! Must never know an adapter, a command line or how a profile is opened: those belong to
-//! `kukuri-command-line`.
+//! Owns the choice of language, the rendering of views as lines, the chat with its screen, the
+//! editor with its completion, and the handling of Ctrl-C. It reaches a node only through
+//! [`kukuri_node::Client`]. Must never know an adapter, a command line or how a profile is opened;
+//! those belong to `kukuri-command-line`.
 
 pub mod asking;
 pub mod chat;

@@ -45,7 +45,7 @@ impl ProfileFlags {
         Self { flags, commands }
     }
 
-    /// Makes them those of this process. Only the first call counts.
+    /// Installs these flags for the whole process. Only the first call counts.
     pub fn install(self) {
         OF_PROCESS.get_or_init(|| self);
     }

@@ -9,7 +9,7 @@ use qrcode::{EcLevel, QrCode, render::unicode};
 /// # Errors
 /// [`Code::TooLong`].
 pub fn code(text: &str) -> Result<String, Failure> {
-    // Capitals take half the room, and a ticket reads the same in them.
+    // Upper case takes less room in a QR code, and the invite is not case-sensitive.
     let code = QrCode::with_error_correction_level(text.to_ascii_uppercase(), EcLevel::L);
     let code = code.map_err(|error| {
         Failure::new(

@@ -1,10 +1,10 @@
 //! Splits the lines of `kukuri shell` into words, and quotes the keys and topics that people copy.
 //!
-//! Others choose these keys and names, and people paste them into a shell that kukuri cannot know. So
-//! [`literal`] writes only what bash, zsh, fish, PowerShell and `kukuri shell` all read as the same
-//! text. Must never show a character that turns or hides its surroundings: it stands as its code
-//! point. Crates that split lines as shells do say nothing of the word that is not finished, which
-//! completion needs, and read no code points.
+//! Others choose these keys and names, and people paste them into a shell that kukuri cannot know.
+//! So [`literal`] writes only what bash, zsh, fish, PowerShell and `kukuri shell` all read as the
+//! same text. Must never show a character that reorders or hides the text around it, and writes its
+//! code point instead. Existing crates for splitting shell lines do not fit: they do not return the
+//! unfinished word, which completion needs, and do not read code points.
 
 use kukuri_application::{catalogue::Words, views::TopicView};
 use kukuri_domain::{TopicId, TopicName};
@@ -13,13 +13,13 @@ use thiserror::Error;
 
 use crate::text;
 
-/// Why a line has no words.
+/// The reason why a line cannot be split into words.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
 pub enum QuoteError {
     /// A quote begins and does not end.
     #[error("the quote {0} is not closed")]
     Open(char),
-    /// Behind a backslash in double quotes stands something that means nothing.
+    /// A backslash in double quotes is followed by an unknown escape.
     #[error("after a backslash in double quotes n, t, r, \", \\ or u{{...}} is expected")]
     Escape,
     /// A line ends with a backslash.
@@ -43,7 +43,7 @@ impl From<QuoteError> for Failure {
 /// A word of a line.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Word {
-    /// What it says.
+    /// The word's text, without quotes and escapes.
     pub text: String,
     /// Byte at which it begins, with its quote.
     pub start: usize,
@@ -100,7 +100,7 @@ fn read_word(chars: &mut Chars<'_>, text: &mut String) -> Result<(), QuoteError>
     Ok(())
 }
 
-/// What stands behind a backslash in double quotes.
+/// Reads the escape that follows a backslash in double quotes.
 fn escaped(chars: &mut Chars<'_>) -> Result<char, QuoteError> {
     match chars.next() {
         Some((_, 'n')) => Ok('\n'),

@@ -1,6 +1,6 @@
-//! The post, the author or the reaction that somebody means by what they type.
+//! Resolves what the user types to a post, an author or a reaction.
 //!
-//! Must never choose between several that are meant.
+//! Must never guess if several match.
 
 use chrono::Local;
 use kukuri_application::views::{AuthorView, PostView};
@@ -22,10 +22,10 @@ pub enum PostName {
     Id(EventRef),
 }
 
-/// The reaction that is meant where no sign is named (NIP-25).
+/// The reaction that is sent if the user names none (NIP-25).
 pub const APPROVAL: &str = "+";
 
-/// What names the newest post.
+/// The word that names the newest post.
 const LAST: &str = "last";
 
 /// Reads how a post is named.
@@ -98,8 +98,8 @@ impl PostName {
     }
 }
 
-/// A post that came just now, with what its event lacks: what it quotes, whether a thief may have written it,
-/// and whether it has missed the timer.
+/// Reads a post that has just arrived again, to add what its event lacks: the post that it quotes,
+/// whether a thief may have written it, and whether it has missed the timer.
 pub async fn read_again(client: &Client, topic: impl Into<TopicRef>, post: PostView) -> PostView {
     // A quote that cannot be read is shown as missing.
     let read = client.posts(topic, vec![post.event.id()]).await;
@@ -166,7 +166,7 @@ pub async fn mark_names(client: &Client, render: &mut Render<Local>) {
 /// Returns the author with the start of their key after their name, if the node knows somebody else of that name.
 pub async fn tell_apart(client: &Client, author: &AuthorView) -> AuthorView {
     let mut seen = Seen::default();
-    // The name is shown in any case.
+    // If the marks cannot be read, show the name without one.
     let marks = client.name_marks(vec![author.clone()]).await;
     for mark in marks.unwrap_or_default() {
         seen.mark(author.pubkey, mark, client.now());
@@ -174,10 +174,10 @@ pub async fn tell_apart(client: &Client, author: &AuthorView) -> AuthorView {
     seen.tell_apart(author)
 }
 
-/// The author that is meant by a name that only one has, the begin of a key, or a whole one.
+/// Finds the author with this unique name, key prefix or whole key.
 pub async fn author_of(client: &Client, who: &str) -> Result<AuthorView, Failure> {
     let who = who.trim();
-    // So the reader's own posts are signed.
+    // The reader's own posts are shown under this name.
     if who == say!("you", "自分") || is_word(who, "you") {
         return Ok(client.author().into());
     }

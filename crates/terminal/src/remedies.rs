@@ -52,13 +52,14 @@ fn is_for_another_device(remedy: &Remedy) -> bool {
 /// How a hint differs from the catalogue's words.
 enum Spelling {
     Plain,
-    /// The words, then `kukuri` with these arguments.
+    /// The catalogue's words, followed by `kukuri` with these arguments.
     Run(String),
-    /// The same with a last argument that somebody else chose. No placeholder is filled in there.
+    /// Like `Run`, with a last argument that somebody else chose. No placeholder is filled in
+    /// there.
     RunWith(&'static str, String),
-    /// The words, then this English or Japanese.
+    /// The catalogue's words, followed by this English or Japanese text.
     Append(&'static str, &'static str),
-    /// This English or Japanese.
+    /// This English or Japanese text instead of the catalogue's words.
     Instead(&'static str, &'static str),
 }
 use Spelling::{Append, Instead, Plain, Run, RunWith};

@@ -114,8 +114,8 @@ const PERSON_COLUMNS: usize = 24;
 /// Widest line that is filled up (day separators, states at the right).
 const COLUMNS_MAX: usize = 100;
 
-/// Stand for the begin and the end of a match until the text was made safe: noncharacters, which
-/// are replaced in the text itself.
+/// Markers for the start and the end of a match, used until the text has been sanitised. They are
+/// noncharacters, and any in the text itself are replaced.
 const MATCH_BEGINS: char = '\u{fdd0}';
 const MATCH_ENDS: char = '\u{fdd1}';
 
@@ -124,25 +124,26 @@ const MATCH_ENDS: char = '\u{fdd1}';
 pub struct Render<Tz: TimeZone> {
     /// The reader's time zone.
     pub zone: Tz,
-    /// Who reads.
+    /// The reader's account.
     pub own: AuthorId,
     /// Whether escapes for colours are understood.
     pub has_colours: bool,
-    /// Whether posts stand with their ids, and what was said about them.
+    /// Whether posts are shown with their ids, reactions and replies.
     pub has_ids: bool,
-    /// Who wrote what, as far as this reader has seen it.
+    /// The authors and posts that this reader has seen.
     pub seen: Seen,
-    /// How long texts stand.
+    /// The layout of long texts.
     pub layout: Layout,
 }
 
 impl<Tz: TimeZone> Render<Tz> {
-    /// A post: time, author, text, and for own posts how far it has come.
+    /// Renders a post: its time, author and text, and for an own post its delivery state.
     pub fn post(&self, post: &PostView, delivery: Option<DeliveryView>, columns: usize) -> String {
         self.whole(post, &self.whom(post), delivery, columns)
     }
 
-    /// A post with what stands beside it; `whom` it answers stands before its text.
+    /// Renders a post with its details. `whom` names the post that it answers, and precedes the
+    /// text.
     fn whole(
         &self,
         post: &PostView,
@@ -177,20 +178,21 @@ impl<Tz: TimeZone> Render<Tz> {
         self.with_details(post, shown, left_out, columns)
     }
 
-    /// The host who hid a post from this reader.
+    /// Returns the moderator who hid a post from this reader.
     fn hider<'a>(&self, post: &'a PostView) -> Option<&'a AuthorView> {
         let is_shown = self.seen.shows_hidden || post.author.pubkey == self.own;
         post.hidden_by.as_ref().filter(|_| !is_shown)
     }
 
-    /// What stands for an author beside their posts: their name as far as it fits, and the begin of
-    /// their key if they gave themselves none, or the one by which the reader knows themselves. Who
-    /// shares a name has both.
+    /// Returns the label of an author beside their posts: their name, cut to fit, or the start of
+    /// their key if they have no name or call themselves "you". An author who shares a name gets
+    /// both.
     fn name_of(&self, author: &AuthorView) -> String {
         self.name_within(author, NAME_COLUMNS)
     }
 
-    /// The name beside a post. One that a thief may have written is never the reader's own.
+    /// Returns the name beside a post. A post that a thief may have written is never labelled
+    /// "you".
     fn writer_of(&self, post: &PostView) -> String {
         if post.is_doubtful {
             self.chosen_name_within(&post.author, NAME_COLUMNS)
@@ -199,7 +201,8 @@ impl<Tz: TimeZone> Render<Tz> {
         }
     }
 
-    /// What stands for a member in a sentence; `None` has not proved whose it is.
+    /// Returns a member's name for use in a sentence. `None` stands for a peer that has not proved
+    /// its person.
     pub fn person(&self, author: Option<&AuthorView>) -> String {
         match author {
             Some(author) if author.pubkey == self.own => {
@@ -235,8 +238,8 @@ impl<Tz: TimeZone> Render<Tz> {
         }
     }
 
-    /// Time, author and a text that stands for the post's; before them its id, if wanted. With it
-    /// comes how many lines were left out.
+    /// Renders a post's id if wanted, its time and its author, with `content` as its text. Also
+    /// returns the number of lines that were left out.
     fn text_of(
         &self,
         post: &PostView,
@@ -319,7 +322,7 @@ impl<Tz: TimeZone> Render<Tz> {
         shown
     }
 
-    /// What is said below an own post that has scrolled away.
+    /// Renders the new delivery state of an own post whose lines can no longer be replaced.
     pub fn later_state(
         &self,
         event: &SignedEvent,
@@ -341,7 +344,8 @@ impl<Tz: TimeZone> Render<Tz> {
         ))
     }
 
-    /// The separator before a post of another day than the one before; `None` within a day.
+    /// Renders the date separator above a post. Returns `None` if the previous post has the same
+    /// day.
     pub fn day(
         &self,
         at: UnixMs,
@@ -403,7 +407,7 @@ impl<Tz: TimeZone> Render<Tz> {
         let shown = shown
             .replace(MATCH_BEGINS, "\x1b[1m")
             .replace(MATCH_ENDS, "\x1b[22m");
-        // A match that was cut off with the rest does not emphasise what follows.
+        // If the text was cut inside a match, end the emphasis so that it does not spill over.
         let end = if left_out > 0 { "\x1b[22m" } else { "" };
         self.with_details(&found.post, shown + end, left_out, columns)
     }
@@ -414,7 +418,7 @@ impl<Tz: TimeZone> Render<Tz> {
     }
 
     fn local(&self, at: UnixMs) -> Option<DateTime<Tz>> {
-        // A time that no calendar has is shown as none: an author may write any number.
+        // An author may write any number, so a time outside the calendar gives `None`.
         self.zone
             .timestamp_millis_opt(i64::try_from(at.0).ok()?)
             .single()

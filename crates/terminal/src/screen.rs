@@ -1,9 +1,9 @@
 //! The terminal in the chat and at the prompt of the shell: messages above, the line that is being typed below.
 //!
-//! Owns raw mode, the keyboard thread and every byte written to the terminal. The typed line
-//! takes exactly one row (a longer one is shown in part), so that a message can replace it and
-//! draw it anew below in one write, at any moment and whatever its width. A polling line editor
-//! would wake ten times a second for that; here the keyboard is read by a thread that sleeps.
+//! Owns raw mode, the keyboard thread and every byte written to the terminal. The typed line takes
+//! exactly one row, and a longer one is shown in part. So a message can overwrite it and redraw it
+//! below in one write, at any moment and at any width. A polling line editor would wake ten times a
+//! second for that; here a sleeping thread reads the keyboard.
 
 mod line;
 mod whole;
@@ -29,31 +29,32 @@ pub use whole::{Key, WholeScreen};
 
 const PROMPT: &str = "> ";
 
-/// Lines that were typed and wait to be taken. Nobody types faster; when it is full, typing waits.
+/// The most typed lines that wait to be handled. When the channel is full, the keyboard thread
+/// blocks.
 const TYPED_CAPACITY: usize = 64;
 
-/// Columns of output that is no terminal, or of one that does not say.
+/// The width that is assumed if the output is not a terminal, or the terminal does not report one.
 pub const COLUMNS_DEFAULT: usize = 80;
 
-/// How wide the terminal is that standard output goes to; `None` when that is none.
+/// Returns the width of the terminal on standard output, or `None` if that is not a terminal.
 pub fn columns() -> Option<usize> {
-    // What a test expects does not depend on the window that it runs in.
+    // A test's expected output must not depend on the window in which it runs.
     if cfg!(test) || !io::stdout().is_terminal() {
         return None;
     }
-    // A terminal that does not tell its size is taken as it comes, like no terminal.
+    // Treat a terminal that does not report its size like no terminal.
     let columns = terminal::size().ok().map(|(columns, _)| columns.into());
     columns.filter(|columns| *columns > 0)
 }
 
-/// What the keyboard or a pipe gave.
+/// An input from the keyboard or from a pipe.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Typed {
     /// A line.
     Line(String),
     /// A line that is no text.
     NotText(NotText),
-    /// Tab, with what stands before the cursor; [`Screen::complete`] answers it.
+    /// Tab, with the text before the cursor. [`Screen::complete`] answers it.
     Tab(String),
     /// Ctrl-C.
     Interrupt,
@@ -77,9 +78,10 @@ struct State {
     prompt: String,
     line: Line,
     columns: usize,
-    /// Whether the terminal is ours; afterwards lines are printed plainly.
+    /// Whether the screen still controls the terminal. After it is closed, lines are printed
+    /// plainly.
     active: bool,
-    /// The text printed last, if it may be replaced, and its name.
+    /// The key and the text of the last output, if it may be replaced.
     replaceable: Option<(u64, String)>,
 }
 
@@ -175,8 +177,8 @@ impl Screen {
         self.state().replace(name, lines)
     }
 
-    /// Goes on with what was typed, from the byte `start` on, as far as all of `found` do; when
-    /// nothing is certain they are listed.
+    /// Completes the typed text from the byte `start` on, by the common prefix of `found`. If that
+    /// adds nothing, it lists the candidates.
     pub fn complete(&self, typed: &str, start: usize, found: &[String]) {
         let mut state = self.state();
         let listed = if state.line.complete(typed, start, found) {
@@ -198,7 +200,7 @@ impl Screen {
         state.redraw("");
     }
 
-    /// Puts a line that was not sent back before what was typed since.
+    /// Puts a line that was not sent back into the input, in front of anything typed since.
     pub(crate) fn restore_line(&self, text: &str) {
         let mut state = self.state();
         state.line.home();
@@ -220,13 +222,13 @@ impl Screen {
         self.state().columns
     }
 
-    /// Gives the terminal back; the typed line disappears. Doing it twice does no harm.
+    /// Restores the terminal and removes the typed line. A second call does nothing.
     pub fn close(&self) {
         self.state().close();
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
-        // A panic while drawing leaves nothing that the next drawing does not repair.
+        // Ignore poisoning, because the next redraw repairs whatever a panic has left.
         self.shared
             .state
             .lock()
@@ -275,7 +277,7 @@ impl State {
         let word = control || key.modifiers.contains(KeyModifiers::ALT);
         match key.code {
             KeyCode::Enter => return Some(Typed::Line(self.line.take())),
-            // A line that was typed before the terminal was ours ends like this.
+            // A line that was typed before raw mode began ends with a line feed, which is Ctrl-J.
             KeyCode::Char('j') if control => return Some(Typed::Line(self.line.take())),
             KeyCode::Tab => return Some(Typed::Tab(self.line.before_cursor().to_owned())),
             KeyCode::Char('c') if control => return Some(Typed::Interrupt),
@@ -396,8 +398,8 @@ pub fn is_open() -> bool {
     terminal::is_raw_mode_enabled().unwrap_or(false)
 }
 
-/// Gives the terminal back from any screen; for ends that come in between. It goes by
-/// standard error, because standard output may be what hangs.
+/// Restores the terminal from any screen, for an abrupt exit. It writes to standard error, because
+/// standard output may be what hangs.
 pub fn restore() {
     if is_open() {
         // Where there is no terminal any more there is nothing to give back.
@@ -413,7 +415,7 @@ pub fn restore() {
 /// # Errors
 /// The system's error if the terminal cannot be read.
 pub fn read_hidden(prompt: &str) -> io::Result<Option<zeroize::Zeroizing<String>>> {
-    // First silence, then the question: an answer that comes at once must not be shown.
+    // Turn off the echo before the prompt, so that an immediate answer is not shown.
     terminal::enable_raw_mode()?;
     // Standard error is not kept locked: the log may need it while somebody types.
     eprint!("{}", prompt.replace('\n', "\r\n"));
@@ -432,7 +434,7 @@ fn hidden_keys() -> io::Result<Option<zeroize::Zeroizing<String>>> {
         let control = key.modifiers.contains(KeyModifiers::CONTROL);
         match key.code {
             KeyCode::Enter => return Ok(Some(secret)),
-            // A line that was typed before the terminal was silent ends like this.
+            // A line that was typed before raw mode began ends with a line feed, which is Ctrl-J.
             KeyCode::Char('j') if control => return Ok(Some(secret)),
             KeyCode::Char('c' | 'd') if control => return Ok(None),
             KeyCode::Char('u') if control => secret.clear(),
@@ -445,8 +447,8 @@ fn hidden_keys() -> io::Result<Option<zeroize::Zeroizing<String>>> {
     }
 }
 
-/// Where log lines go that were asked for with `--log`: to standard error, and while somebody
-/// chats above the line that is being typed.
+/// The destination of the log lines that `--log` asks for: standard error, or during a chat the
+/// screen above the typed line.
 #[derive(Debug, Clone, Default)]
 pub struct LogScreen(Arc<Mutex<Option<Screen>>>);
 

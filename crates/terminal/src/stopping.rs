@@ -1,9 +1,9 @@
-//! The end of the process by Ctrl-C and signals.
+//! Ends the process on Ctrl-C and other signals.
 //!
-//! Owns a task that does nothing else, so that the end comes even when everything else hangs (a
-//! terminal or pipe that takes no output, for example): the first signal asks for an orderly end,
-//! the second ends the process at once, and so does an orderly end that takes too long. Must
-//! never leave a terminal raw.
+//! A dedicated task watches for them, so that the process ends even when everything else hangs, for
+//! example on a pipe that takes no output. The first signal asks for an orderly shutdown. A second
+//! signal, or a shutdown that takes too long, ends the process at once. Must never leave the
+//! terminal in raw mode.
 
 use std::{
     sync::{Arc, Mutex, PoisonError},
@@ -21,7 +21,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::screen;
 
-/// What an orderly end may take beside the node's own.
+/// The time that an orderly shutdown may take in addition to the node's own.
 const MARGIN: Duration = Duration::from_millis(500);
 
 /// Watches for signals until it is dropped.
@@ -32,7 +32,7 @@ pub struct StopGuard {
     _task: JoinSet<()>,
 }
 
-/// What ends by Ctrl-C in place of the process.
+/// The token that Ctrl-C cancels instead of ending the process, if there is one.
 type Part = Arc<Mutex<Option<CancellationToken>>>;
 
 impl StopGuard {
@@ -72,7 +72,8 @@ impl StopGuard {
         })
     }
 
-    /// The next Ctrl-C cancels this, and nothing else, until [`Self::part_is_over`].
+    /// Returns a token that the next Ctrl-C cancels instead of ending the process, until
+    /// [`Self::part_is_over`].
     pub fn begin_part(&self) -> CancellationToken {
         let part = CancellationToken::new();
         let mut slot = self.part.lock().unwrap_or_else(PoisonError::into_inner);

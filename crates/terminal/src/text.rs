@@ -1,8 +1,8 @@
-//! Text of others, made safe to show; and how wide text is on a terminal.
+//! Makes other people's text safe to show, and measures text on a terminal.
 //!
-//! Must never let a byte of a peer reach the terminal as a command: control characters and escape
-//! sequences are shown as what they are, and characters that turn the direction of writing or
-//! hide text are shown as their code points.
+//! Must never let a peer's byte reach the terminal as a command. Control characters and escape
+//! sequences are shown escaped, and characters that change the direction of writing or hide text
+//! are shown as their code points.
 
 mod wrapping;
 
@@ -76,8 +76,9 @@ fn push_safe(c: char, safe: &mut String) {
     }
 }
 
-/// Characters without a picture that change how their surroundings look: direction marks,
-/// separators, and tags, by which text can be hidden. Joiners stay, scripts and emoji need them.
+/// Returns whether a character is invisible but changes how the text around it looks: direction
+/// marks, separators, and tags, which can hide text. Joiners do not count, because scripts and
+/// emoji need them.
 pub fn is_treacherous(c: char) -> bool {
     matches!(
         c,
@@ -92,8 +93,8 @@ pub fn is_treacherous(c: char) -> bool {
     )
 }
 
-/// What is seen of a text, to compare it with another: without blanks, what has no width, and
-/// whether letters are capital or wide.
+/// Normalises a text by its appearance, for comparison. It drops white space and zero-width
+/// characters, and ignores case and character width.
 pub fn looks(text: &str) -> String {
     let seen = text.nfkc().filter(|c| c.width().unwrap_or(0) > 0);
     let seen = seen.filter(|c| !c.is_whitespace());

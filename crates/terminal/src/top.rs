@@ -1,7 +1,8 @@
-//! `kukuri top`: what a running node does, from one moment to the next.
+//! `kukuri top`: a live view of a running node.
 //!
-//! Owns the figures, which are those of the metrics, and their order. Drawing is in `view`, the whole
-//! terminal in `screen::whole`. Must never ask a node: it gets what the node said.
+//! Computes and sorts the figures, which are those of the metrics. `view` draws them, and
+//! `screen::whole` controls the terminal. Must never ask a node itself; the caller passes in the
+//! samples.
 
 mod view;
 
@@ -13,7 +14,7 @@ use serde::Serialize;
 
 pub use view::{Look, draw, lines};
 
-/// What a node said at one moment.
+/// A node's status at one moment.
 #[derive(Debug, Clone)]
 pub struct Sample {
     /// The node and its topics.
@@ -22,7 +23,7 @@ pub struct Sample {
     pub peers: Vec<PeerView>,
 }
 
-/// What a node does. Rates are of the time since the sample before.
+/// The figures of a node. Rates cover the time since the previous sample.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub struct Figures {
     /// Program version.
@@ -51,12 +52,12 @@ pub struct Figures {
     pub topics: Vec<TopicFigures>,
 }
 
-/// What happens in a topic.
+/// The figures of one topic.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub struct TopicFigures {
     /// Its name.
     pub name: String,
-    /// Where it stands.
+    /// Its connection state.
     pub state: Option<ConnectionState>,
     /// Connected members.
     pub members: usize,
@@ -66,25 +67,25 @@ pub struct TopicFigures {
     pub posts: u64,
     /// Events a minute that were stored.
     pub stored_per_min: f64,
-    /// From writing a post until it was stored here: the median of the latest ones.
+    /// The median time from writing a post until it was stored here, over the latest posts.
     pub delivery_ms: Option<u64>,
-    /// The same of the slowest twentieth.
+    /// The 95th percentile of that time.
     pub delivery_slow_ms: Option<u64>,
     /// Events that have come and are not stored yet, or that are still to be fetched.
     pub waiting: u64,
-    /// Whether nothing of others can be stored.
+    /// Whether the store refuses other members' events.
     pub is_stalled: bool,
     /// About how much room the events take.
     pub stored_bytes: u64,
 }
 
 impl Figures {
-    /// What a node does, by what it said now and `since` before.
+    /// Computes the figures from the current sample and the one taken `since` earlier.
     pub fn of(now: &Sample, before: Option<&Sample>, since: Duration) -> Self {
         let status = &now.status;
         let earlier = before.map(|before| &before.status);
         let per_second = |now: u64, before: Option<u64>| {
-            // A node that was started anew counts from the beginning.
+            // Saturate, because a restarted node counts from zero again.
             let more = now.saturating_sub(before.unwrap_or(now));
             if since.is_zero() {
                 0.0
@@ -139,7 +140,7 @@ impl Figures {
         }
     }
 
-    /// What waits in all topics.
+    /// Returns the number of waiting events in all topics.
     pub fn waiting(&self) -> u64 {
         self.topics.iter().map(|topic| topic.waiting).sum()
     }
@@ -153,7 +154,7 @@ impl Figures {
     }
 }
 
-/// By what the topics are ordered.
+/// The sort order of the topics.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Order {
     /// Most members first.
@@ -161,18 +162,18 @@ pub enum Order {
     Members,
     /// By name.
     Name,
-    /// Those first in which most is stored at the moment.
+    /// The highest rate of stored events first.
     Rate,
     /// The slowest first.
     Delivery,
-    /// Those first in which most waits.
+    /// The most waiting events first.
     Waiting,
     /// The largest first.
     Size,
 }
 
 impl Order {
-    /// Every order, as the key goes through them.
+    /// All orders, in the sequence in which the key `s` cycles through them.
     pub const ALL: [Order; 6] = [
         Order::Members,
         Order::Name,

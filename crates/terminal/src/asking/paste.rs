@@ -93,7 +93,8 @@ fn read_keys(buffer: &mut [u8], timeout: Option<Duration>) -> io::Result<Option<
         .transpose()
 }
 
-/// The same from the console's events, since [`io::stdin`] cannot tell there whether a read would block.
+/// Reads the next key from the console's events, since on Windows [`io::stdin`] cannot tell whether
+/// a read would block.
 #[cfg(windows)]
 fn read_keys(buffer: &mut [u8], timeout: Option<Duration>) -> io::Result<Option<usize>> {
     use crossterm::event::{KeyCode, KeyModifiers};

@@ -1,8 +1,8 @@
-//! Posts that came and are not shown yet, so that they are shown in their order.
+//! Buffers arriving posts, so that the chat shows them in order.
 //!
-//! Owns how long is waited for more of them. A newcomer gets the newest posts first and the older
-//! ones after them: their first page waits until nothing more comes, and what is older than it is
-//! counted and not shown below it. Must never hold a post back for long.
+//! Decides how long to wait for more. A newcomer receives the newest posts first and the older ones
+//! afterwards. So their first page waits until no more posts arrive, and older posts that come
+//! later are only counted. Must never hold a post back for long.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -10,61 +10,63 @@ use kukuri_application::views::{Arrival, PostView};
 use kukuri_domain::EventOrder;
 use tokio::time::Instant;
 
-/// Posts that are shown at once, the newest ones.
+/// The most posts that are shown at once. Of more, only the newest are shown.
 const SHOWN_MAX: usize = 200;
 
-/// Without another post for so long, those that came are shown.
+/// The buffered posts are shown when no further post has arrived for this long.
 const QUIET: Duration = Duration::from_millis(600);
 
-/// However many come, so long after the first one they are shown.
+/// The longest time that a post is buffered, however many follow it.
 const HELD_MAX: Duration = Duration::from_secs(4);
 
-/// How long after their first page a newcomer still gets what belongs above its end.
+/// The time after a newcomer's first page during which posts older than its last one are only
+/// counted.
 const SETTLING: Duration = Duration::from_secs(30);
 
-/// What came.
+/// The posts that have arrived and are not shown yet.
 #[derive(Debug, Default)]
 pub(super) struct Arrivals {
     posts: BTreeMap<EventOrder, PostView>,
-    /// Posts that are older than what is shown.
+    /// The number of posts that arrived but are too old to be shown below the others.
     older: u64,
     due: Option<Instant>,
     latest: Option<Instant>,
-    /// Where the page begins below which nothing older is shown.
+    /// The first post of the page on the screen. Older posts are only counted.
     begin: Option<EventOrder>,
-    /// Nothing was here when the topic was joined, and no page was shown yet.
+    /// Whether the topic was empty when it was joined, and no page has been shown yet.
     is_newcomer: bool,
-    /// The end of a newcomer's first page, and until when nothing older than that is shown.
+    /// The last post of a newcomer's first page, and the time until which older posts are only
+    /// counted.
     first_page: Option<(EventOrder, Instant)>,
 }
 
-/// What is to be shown now.
+/// The posts to show now.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Due {
     /// Posts in their order.
     pub(super) posts: Vec<PostView>,
-    /// How many are here that belong above them.
+    /// The number of older posts that arrived and are not shown.
     pub(super) older: u64,
 }
 
 impl Arrivals {
-    /// Nothing was here before: the first page is still to come.
+    /// Records that the topic was empty when it was joined, so the first page is still to come.
     pub(super) fn expect_first_page(&mut self) {
         self.is_newcomer = true;
     }
 
-    /// A page was shown that begins so; what is older was never shown.
+    /// Records the first post of a page that was shown. No older post has been shown.
     pub(super) fn page_begins(&mut self, begin: EventOrder) {
         self.begin = Some(begin);
     }
 
-    /// Whether a post that comes now must wait. A member whose posts were never sent sends them
-    /// all as new ones: the first of them belong to a newcomer's first page.
+    /// Returns whether a post that arrives now must be buffered. A member sends all their unsent
+    /// posts as live ones, so even a live post may belong to a newcomer's first page.
     pub(super) fn must_wait(&self, arrival: Arrival) -> bool {
         (self.is_newcomer && arrival == Arrival::Live) || !self.posts.is_empty()
     }
 
-    /// A post came that may belong above another.
+    /// Buffers a post that may be older than others still to be shown.
     pub(super) fn add(&mut self, post: PostView, now: Instant) {
         let order = post.event.order();
         let page = self.first_page.filter(|(_, until)| now < *until);
@@ -84,20 +86,20 @@ impl Arrivals {
         self.due = Some(latest.min(now + QUIET));
     }
 
-    /// When something is to be shown.
+    /// Returns when the buffered posts are to be shown.
     pub(super) fn due(&self) -> Option<Instant> {
         self.due
     }
 
-    /// A member has given all that was lacking: nothing more is waited for, except by a newcomer,
-    /// who gets the rest after the newest.
+    /// Ends the wait, because a sync has fetched all missing posts. A newcomer keeps waiting, since
+    /// their older posts arrive after the newest.
     pub(super) fn are_complete(&mut self, now: Instant) {
         if !self.is_newcomer && !self.posts.is_empty() {
             self.due = Some(now);
         }
     }
 
-    /// What is to be shown.
+    /// Takes the buffered posts, and the count of those that are too old to show.
     pub(super) fn take(&mut self, now: Instant) -> Due {
         (self.due, self.latest) = (None, None);
         let posts = std::mem::take(&mut self.posts);

@@ -1,7 +1,7 @@
-//! The line about this machine's clock.
+//! The chat's warning about this machine's clock.
 //!
-//! Owns when the clock is looked at: soon after members came, since they tell their time when they
-//! connect, and now and then. Must never say the same twice in a row.
+//! The clock is checked regularly, and soon after a member connects, because members report their
+//! time then. Must never print the same warning twice in a row.
 
 use std::time::Duration;
 
@@ -10,13 +10,13 @@ use tokio::time::Instant;
 
 use crate::render;
 
-/// How long after a member came it has told its time.
+/// The delay between a member's arrival and the check, by which the member has reported its time.
 const SOON: Duration = Duration::from_millis(500);
 
-/// How often the clock is looked at otherwise: it may be set, and members come to others.
+/// The interval of the regular check. The clock may be set at any time, and members come and go.
 const NOW_AND_THEN: Duration = Duration::from_secs(30);
 
-/// What was said about the clock, and when it is looked at next.
+/// The last warning about the clock, and the time of the next check.
 pub(super) struct ClockWatch {
     due: Instant,
     said: Option<String>,
@@ -37,12 +37,12 @@ impl ClockWatch {
         self.due
     }
 
-    /// Somebody came.
+    /// Moves the next check forward, because a member has connected.
     pub(super) fn look_soon(&mut self) {
         self.due = self.due.min(Instant::now() + SOON);
     }
 
-    /// What there is to say that was not said last.
+    /// Returns the warning about the clock, unless it is the same as the last one.
     pub(super) fn news(&mut self, view: &ClockView) -> Option<String> {
         self.due = Instant::now() + NOW_AND_THEN;
         self.was_compared |= view.members > 0;

@@ -1,7 +1,6 @@
-//! What is typed behind a `/`.
+//! The chat's commands, which begin with `/`.
 //!
-//! Owns the names of the commands and what each takes. Must never end the chat because a command
-//! failed.
+//! Owns their names and arguments. Must never end the chat because a command failed.
 
 use kukuri_application::{
     catalogue::problems::PostRemedy,
@@ -59,7 +58,7 @@ pub(super) const NAMES: [&str; 27] = [
 ];
 
 impl Chat {
-    /// Runs a command; what is wrong with it is told.
+    /// Runs a command, and prints its error if it fails.
     pub(super) async fn command(&mut self, text: &str) -> Option<Ended> {
         match self.try_command(text).await {
             Ok(ended) => ended,
@@ -223,7 +222,8 @@ impl Chat {
         self.output.complete(typed, start, &found);
     }
 
-    /// Leaves the topic. A member of a private one first hears what that means.
+    /// Leaves the topic. In a private topic, it first explains the consequences and asks for
+    /// confirmation.
     async fn leave(&mut self, is_agreed: bool) -> Result<Option<Ended>, Failure> {
         let view = self.client.topic(&self.topic).await?;
         if view.standing == Some(Standing::In) && !is_agreed {
@@ -273,7 +273,7 @@ impl Chat {
         Ok(())
     }
 
-    /// The posts before the oldest that was shown.
+    /// Shows the posts before the oldest one that has been shown.
     async fn older(&mut self) -> Result<(), Failure> {
         let query = ReadQuery {
             before: self.oldest.map(|oldest| Before::Event(oldest.id)),
@@ -318,12 +318,13 @@ impl Chat {
             self.timer.add_post(&found.post);
             self.output.print(&self.render.found(found, columns));
         }
-        // What is posted next stands below another day.
+        // The screen now ends on the day of the last result, so the next post may need its date
+        // again.
         self.last_at = last_at.or(self.last_at);
         Ok(())
     }
 
-    /// Keeps a post, or keeps it no longer.
+    /// Sets or removes the bookmark of a post.
     async fn bookmark(&self, digits: &str) -> Result<(), Failure> {
         let post = self.post_called(digits, None).await?;
         let id = post.event.id();
@@ -372,8 +373,8 @@ impl Chat {
         Ok(())
     }
 
-    /// The post that stands behind these digits, or any other of the topic.
-    /// The newest is `last`, and that of `author`, if one is given.
+    /// Finds the post that these digits name, on the screen or else anywhere in the topic. `last`
+    /// means the newest post, or that of `author` if one is given.
     pub(super) async fn post_called(
         &self,
         digits: &str,

@@ -1,4 +1,4 @@
-//! The chat in a public topic with a founder: what it tells of hosts and roles, and the commands of hosts.
+//! The chat in a community: its notices about moderators and roles, and the moderators' commands.
 //!
 //! Must never let a flood of newcomers fill the screen.
 
@@ -33,11 +33,11 @@ const NEWCOMERS_SHOWN: u32 = 50;
 /// Fewest digits that mean a post rather than a name.
 const ID_DIGITS_MIN: usize = 4;
 
-/// What the chat has told of the community.
+/// The state of the community as the chat last showed it.
 #[derive(Default)]
 pub(super) struct Told {
     view: Option<CommunityView>,
-    /// The lines about founders who have welcomed the user.
+    /// The lines about founders who have approved the user.
     offers: Vec<String>,
     /// When the newcomers are counted next.
     pub(super) count_at: Option<Instant>,
@@ -46,14 +46,14 @@ pub(super) struct Told {
 }
 
 impl Told {
-    /// Marks one of the user's posts as waiting or hidden, if they are outside the circle.
+    /// Marks one of the user's posts as waiting or hidden, if the user is not approved.
     pub(super) fn mark_own(&self, post: &mut PostView) {
         if let Some(view) = &self.view {
             (post.role, post.hidden_by) = (Some(view.role), view.hidden_by.clone());
         }
     }
 
-    /// A newcomer has posted. Only a host is told.
+    /// Schedules a new count after a newcomer has posted. Only a moderator sees it.
     pub(super) fn record_newcomer(&mut self) {
         if matches!(&self.view, Some(view) if view.role == CircleRole::Host) {
             let earliest = self.counted_at.map(|at| at + COUNT_PACE);
@@ -63,7 +63,8 @@ impl Told {
 }
 
 impl Chat {
-    /// Tells what has changed since the last look: the page, the user's role, and who waits.
+    /// Prints what has changed since the last call: the page, the user's role, and the waiting
+    /// newcomers.
     pub(super) async fn show_community(&mut self) {
         self.community.count_at = None;
         // After a failure, the next look tells the changes.
@@ -112,14 +113,15 @@ impl Chat {
     }
 
     async fn new_role(&self, view: &CommunityView) -> String {
-        // A muted topic has no news. The founder then stands for the host.
+        // A muted topic has no news that names the moderator, so name the founder instead.
         let news = self.client.community_news().await.unwrap_or_default();
         let mut here = news.into_iter().filter(|it| it.topic_id == self.topic.id);
         let host = view.hidden_by.clone().or_else(|| here.find_map(|it| it.by));
         lines::role_changed(view.role, host.as_ref().unwrap_or(&view.founder))
     }
 
-    /// `/found`: says what it would do; `yes` does that, and `alone` takes over nothing and posts nothing.
+    /// `/found`: explains what it would do. `/found yes` does it, and `/found alone` founds the
+    /// community without taking anything over or posting its link.
     pub(super) async fn found(&mut self, answer: &str) -> Result<(), Failure> {
         let mut topic = self.client.topic(&self.topic).await?;
         let me = self.client.author();
@@ -171,7 +173,7 @@ impl Chat {
         Ok(())
     }
 
-    /// `/newcomers`, or with `hidden` who was hidden.
+    /// `/newcomers`: lists the waiting newcomers, or with `hidden` the hidden people and posts.
     pub(super) async fn newcomers(&mut self, which: &str) -> Result<(), Failure> {
         let now = self.client.now();
         if is_word(which, "hidden") {

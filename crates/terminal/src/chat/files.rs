@@ -19,7 +19,8 @@ use tokio::task::JoinSet;
 use super::Chat;
 use crate::{failure, files, language::say, quoting, render, text};
 
-/// A larger file is copied beside the conversation. A smaller one is posted before the next line.
+/// The largest file that is posted before the next line is read. A larger one is copied in the
+/// background.
 const IN_ORDER_BYTES_MAX: u64 = 32 << 20;
 
 /// How long `/save` waits for the next piece.
@@ -42,7 +43,7 @@ pub(super) struct Transfers {
 /// A transfer that has succeeded.
 pub(super) enum Finished {
     Posted(Box<PostView>),
-    /// With the line that says so.
+    /// A file was saved. The string is the line to print.
     Saved(String),
 }
 
@@ -118,7 +119,7 @@ impl Chat {
         let chosen = files::of_post(&self.post_called(post, None).await?, number)?;
         let chosen = files::without_posters(&chosen);
         let output = match quoting::words(typed) {
-            // There a backslash belongs to the path.
+            // On Windows, a backslash is part of the path.
             _ if cfg!(windows) && !typed.is_empty() => {
                 Some(typed.trim_matches(['"', '\'']).to_owned())
             }
@@ -194,7 +195,7 @@ fn split_path(typed: &str, is_file: impl Fn(&Path) -> bool) -> Result<(PathBuf, 
             return Ok((path, typed[end..].trim_start()));
         }
     }
-    // There a backslash belongs to the path.
+    // On Windows, a backslash is part of the path.
     if cfg!(windows) {
         let quoted = ['"', '\''].map(|quote| typed.strip_prefix(quote)?.split_once(quote));
         let split = quoted.into_iter().flatten().next();
@@ -204,7 +205,7 @@ fn split_path(typed: &str, is_file: impl Fn(&Path) -> bool) -> Result<(PathBuf, 
     }
     let words = match quoting::words(typed) {
         Ok(words) => words,
-        // An apostrophe in the description is no quote.
+        // An apostrophe in the description does not open a quote.
         Err((_, words)) if words.len() > 1 => words,
         Err((error, _)) => return Err(error.into()),
     };

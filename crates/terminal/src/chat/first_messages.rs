@@ -1,4 +1,4 @@
-//! The first messages of a talk that has not opened, on their way to the output.
+//! Prints the first messages of a direct message that has not opened yet.
 
 use kukuri_application::views::TopicView;
 use kukuri_domain::UnixMs;
@@ -8,9 +8,9 @@ use super::Chat;
 use crate::render;
 
 impl Chat {
-    /// Reads the talk again, and shows its new messages.
+    /// Reads the direct message again, and shows its new first messages.
     pub(super) async fn look_for_first_messages(&mut self) -> Result<(), Failure> {
-        // A talk that was left meanwhile has none.
+        // If the user has left the direct message meanwhile, there is nothing to show.
         if self.is_talk
             && let Ok(topic) = self.client.topic(&self.topic).await
         {
@@ -34,7 +34,7 @@ impl Chat {
     pub(super) fn show_first_messages_before(&mut self, post: Option<UnixMs>) {
         let columns = self.output.columns();
         for message in self.first_messages.take_before(post) {
-            // What is typed here is shown as a post.
+            // A message that was typed in this chat has already been shown as a post.
             if message.id.is_some_and(|id| self.shown.holds(id)) {
                 continue;
             }

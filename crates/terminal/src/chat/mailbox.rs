@@ -14,7 +14,8 @@ pub(super) struct MailboxWatch {
     /// Whether this device uses one.
     pub(super) is_on: bool,
     said: Vec<String>,
-    /// The events of all topics, in a private topic. Those of one topic lack the changes of its mailbox.
+    /// For a private topic, the subscription to all of the node's events. A topic's own events do
+    /// not include the changes of its mailbox.
     events: Option<NodeEvents>,
 }
 
@@ -22,7 +23,8 @@ impl MailboxWatch {
     /// Begins to follow the changes, if the topic can have a mailbox.
     pub(super) async fn listen(&mut self, client: &Client, topic: &TopicView) {
         if topic.standing.is_some() {
-            // A node may have too many subscribers. The chat then shows what was so at its start.
+            // The node may have too many subscribers. The chat then shows only the mailbox's state
+            // at its start.
             self.events = client.subscribe_all().await.ok();
         }
     }
@@ -43,7 +45,7 @@ impl MailboxWatch {
         std::future::pending().await
     }
 
-    /// The lines that were not true at the last call.
+    /// Returns the notices that are new since the last call.
     fn take_news(&mut self, topic: &TopicView) -> Vec<String> {
         self.is_on = mailbox::in_use(topic).is_some();
         let mut lines = render::mailbox::notices(topic);
@@ -56,7 +58,7 @@ impl MailboxWatch {
 impl Chat {
     /// Shows a new proposal or pause, and the news of the timer, which the same event announces.
     pub(super) async fn show_notices(&mut self) {
-        // A topic that was left meanwhile has none.
+        // If the user has left the topic meanwhile, there is nothing to show.
         if let Ok(topic) = self.client.topic(&self.topic).await {
             for line in self.mailbox.take_news(&topic) {
                 self.remark(&line);

@@ -1,7 +1,7 @@
-//! The members who are here, and when the chat announces them.
+//! Tracks the connected members, and decides when the chat announces them.
 //!
-//! Owns the moment: a member is named when it has proved whose it is, which takes a moment, so that
-//! one person has one name on the screen. Must never show the id of a machine for a person.
+//! A peer takes a moment to prove which person it belongs to. The chat waits for that, so that each
+//! person has one name on the screen. Must never show a machine's id in place of a person.
 
 use std::time::Duration;
 
@@ -12,7 +12,7 @@ use kukuri_domain::{
 };
 use tokio::time::Instant;
 
-/// How long a member has to prove whose it is before it is told without a name.
+/// The time that a peer has to prove its person before it is announced without a name.
 const PROOF: Duration = Duration::from_secs(3);
 
 /// How a member came.
@@ -27,7 +27,7 @@ pub(super) struct Arrival {
 struct Member {
     peer: PeerId,
     author: Option<AuthorView>,
-    /// What is still to be told, and when at the latest.
+    /// The arrival that is not announced yet, and the deadline for announcing it.
     untold: Option<(Arrival, Instant)>,
 }
 
@@ -46,19 +46,19 @@ pub(super) struct Members {
     held: Vec<HeldChange>,
 }
 
-/// What is to be said.
+/// An announcement for the chat to print.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum News {
     /// A member came.
     Came(Option<AuthorView>, Arrival),
-    /// A member that was told without a name has one.
+    /// A member who was announced without a name has now proved who they are.
     Known(AuthorView),
     /// Somebody has joined, has gone or has become an admin.
     Changed(AuthorView, MemberChange),
 }
 
 impl Members {
-    /// A member is connected; `false` if that was known.
+    /// Adds a connected member. Returns `false` if it was already known.
     pub(super) fn add(
         &mut self,
         peer: PeerId,
@@ -107,7 +107,8 @@ impl Members {
             .collect()
     }
 
-    /// A member has proved whose it is.
+    /// Records the person that a peer has proved to belong to. Returns the announcement, if one is
+    /// due.
     pub(super) fn prove(&mut self, peer: PeerId, author: AuthorView) -> Option<News> {
         let member = self.here.iter_mut().find(|member| member.peer == peer)?;
         let before = member.author.replace(author.clone());
@@ -122,7 +123,7 @@ impl Members {
         }
     }
 
-    /// An author is called otherwise now.
+    /// Records an author's new name, and returns the announcements that were waiting for it.
     pub(super) fn rename(&mut self, author: &AuthorView) -> Vec<News> {
         let whose = |member: &&mut Member| {
             let known = member.author.as_ref();
@@ -137,13 +138,13 @@ impl Members {
         news.collect()
     }
 
-    /// Whose a member is, where that is known.
+    /// Returns the person that a peer belongs to, if that is known.
     pub(super) fn author_of(&self, peer: PeerId) -> Option<&AuthorView> {
         let member = self.here.iter().find(|member| member.peer == peer)?;
         member.author.as_ref()
     }
 
-    /// When something is to be said.
+    /// Returns when the next announcement is due.
     pub(super) fn due(&self) -> Option<Instant> {
         self.deadlines().min()
     }
@@ -154,7 +155,7 @@ impl Members {
         untold.map(|(_, by)| *by).chain(held)
     }
 
-    /// What is still to be said at the end.
+    /// Takes all pending announcements, at the end of the chat.
     pub(super) fn take_all(&mut self) -> Vec<News> {
         let latest = self.deadlines().max();
         match latest {
@@ -163,7 +164,7 @@ impl Members {
         }
     }
 
-    /// What is to be said now.
+    /// Takes the announcements that are due.
     pub(super) fn take_due(&mut self, now: Instant) -> Vec<News> {
         let changes = self.held.extract_if(.., |held| held.until <= now);
         let changes = changes.map(|held| News::Changed(held.author, held.change));
@@ -174,7 +175,8 @@ impl Members {
         changes.chain(due).collect()
     }
 
-    /// A member is gone: who it was, and what was not told about it yet.
+    /// Removes a disconnected member. Returns its person, and its arrival if that was not announced
+    /// yet.
     pub(super) fn remove(&mut self, peer: PeerId) -> (Option<AuthorView>, Option<Arrival>) {
         let Some(at) = self.here.iter().position(|member| member.peer == peer) else {
             return (None, None);
@@ -183,7 +185,7 @@ impl Members {
         (gone.author, gone.untold.map(|(arrival, _)| arrival))
     }
 
-    /// How many are here.
+    /// Returns the number of connected members.
     pub(super) fn count(&self) -> usize {
         self.here.len()
     }

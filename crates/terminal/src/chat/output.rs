@@ -49,10 +49,9 @@ impl Output {
         }
     }
 
-    /// Shows how far something has come, in one line that moves on; not where nothing can be
-    /// replaced.
+    /// Shows progress in one line that is updated in place. It prints nothing to a file or a pipe.
     pub(super) fn show_progress(&self, line: &str) {
-        /// No post has this name.
+        /// The key of the progress line. No post has this key.
         const PROGRESS: u64 = 0;
         if matches!(self, Output::Screen(_)) && !self.replace(PROGRESS, line) {
             self.print_replaceable(PROGRESS, line);
@@ -81,8 +80,8 @@ impl Output {
         }
     }
 
-    /// Something that is no part of the conversation: on a terminal above the typed line,
-    /// otherwise on standard error, so that standard output holds posts and remarks only.
+    /// Prints an error or a warning. On a terminal it appears above the typed line. Otherwise it
+    /// goes to standard error, so that standard output holds only posts and remarks.
     pub(super) fn complain(&self, lines: &str) {
         match self {
             Output::Screen(_) => self.print(lines),
@@ -115,7 +114,7 @@ impl Output {
         matches!(self, Output::Screen(_)) && console::wants_colours()
     }
 
-    /// Gives the terminal back.
+    /// Restores the terminal's normal mode.
     pub fn close(&self) {
         if let Output::Screen(screen) = self {
             screen.close();
@@ -123,8 +122,9 @@ impl Output {
     }
 }
 
-/// A chat needs a terminal on both sides that can do more than print; otherwise lines are read and
-/// printed plainly. Commands are understood when a person types, which the flag says.
+/// Opens the chat's input and output. It uses the full screen only if both are a capable terminal,
+/// and otherwise reads and prints plain lines. The returned flag says whether a person is typing,
+/// in which case commands are understood.
 ///
 /// # Errors
 /// [`Code::Unexpected`] if the terminal cannot be taken over.

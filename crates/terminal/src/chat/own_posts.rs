@@ -1,4 +1,5 @@
-//! How far the posts of this conversation have come, and what is still to be said about them.
+//! Tracks the delivery of the posts that the user wrote in this chat, and the lines still to be
+//! printed about it.
 
 use std::{collections::HashMap, time::Duration};
 
@@ -12,7 +13,7 @@ use crate::{
     render,
 };
 
-/// How long a state is left to settle before a line of its own is spent on it.
+/// The time for which a delivery state may still change before it gets a line of its own.
 const SETTLE: Duration = Duration::from_secs(1);
 
 /// Posts of this conversation.
@@ -29,13 +30,13 @@ struct OwnPost {
     delivery: Delivery,
     /// When a line about the state is due.
     settled_at: Option<Instant>,
-    /// One line is enough, beside that about the mailbox.
+    /// Whether the post has had its line. Each gets one, apart from the line about the mailbox.
     is_told: bool,
 }
 
 impl OwnPosts {
     pub(super) fn add(&mut self, event: SignedEvent, delivery: Delivery) {
-        // Posts that somebody holds need nothing more; only the open ones are kept for long.
+        // The number of posts at which the confirmed ones are dropped. Unconfirmed ones are kept.
         const KEPT_MAX: usize = 1_024;
         if self.posts.len() >= KEPT_MAX {
             self.posts
@@ -78,7 +79,7 @@ impl OwnPosts {
         self.posts.values().map(|post| post.delivery).chain(changes)
     }
 
-    /// A post came further; `is_shown` when the screen says so already.
+    /// Records a post's new delivery state. `is_shown` means that the screen already shows it.
     pub(super) fn record(&mut self, id: EventId, delivery: Delivery, is_shown: bool, now: Instant) {
         let Some(post) = self.posts.get_mut(&id) else {
             return;
@@ -127,7 +128,7 @@ impl OwnPosts {
         self.deliveries().all(Delivery::is_handed_over)
     }
 
-    /// What is to be said at the end about posts that nobody confirmed.
+    /// Returns the line for the end of the chat about the posts that nobody has confirmed.
     pub(super) fn what_is_open(&self) -> Option<String> {
         let open: Vec<PostState> = self
             .deliveries()

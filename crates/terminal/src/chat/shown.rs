@@ -1,13 +1,13 @@
-//! Which posts stand on the screen, so that none is shown twice, and how they stand there, so that
-//! what changed about them can be told.
+//! Remembers which posts the chat has shown, and in what state, so that it shows none twice and can
+//! report later changes.
 
 use std::collections::{HashMap, VecDeque};
 
 use kukuri_application::views::{PostView, ReactionView};
 use kukuri_domain::EventId;
 
-/// Posts that are remembered. Far more than come twice: a post comes as an event and in a history
-/// that is read again.
+/// The most posts that are remembered. That is far more than can arrive twice, once as an event and
+/// once in a reread history.
 const REMEMBERED_MAX: usize = 8_192;
 
 /// The posts shown last.
@@ -17,7 +17,7 @@ pub(super) struct Shown {
     order: VecDeque<EventId>,
 }
 
-/// What was shown of a post beside its text.
+/// The state in which a post was shown.
 #[derive(Debug, Default)]
 struct Standing {
     reactions: Vec<ReactionView>,
@@ -29,18 +29,18 @@ struct Standing {
 /// What changed about a post that was shown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Change {
-    /// Others reacted to it, or took that back.
+    /// Its reactions have changed.
     Reactions,
-    /// Its author gave it another text.
+    /// Its author has edited it.
     Text,
-    /// Its author took it back.
+    /// Its author has deleted it.
     Deleted,
-    /// A host hid it, or shows it again.
+    /// A moderator has hidden it, or made it visible again.
     Hidden,
 }
 
 impl Shown {
-    /// Records a post; `false` when it was recorded before. Then it stands on the screen as it was.
+    /// Records a post as shown. Returns `false`, and changes nothing, if it was shown before.
     pub(super) fn add(&mut self, post: &PostView) -> bool {
         let id = post.event.id();
         if self.holds(id) {
@@ -72,7 +72,7 @@ impl Shown {
         self.posts.contains_key(&id)
     }
 
-    /// What is different about a post since it was shown, or since this was told.
+    /// Returns the changes to a post since it was shown, or since the last call.
     pub(super) fn changed(&mut self, post: &PostView) -> Vec<Change> {
         let Some(standing) = self.posts.get_mut(&post.event.id()) else {
             return Vec::new();

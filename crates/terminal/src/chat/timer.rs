@@ -28,7 +28,8 @@ impl TimerWatch {
 }
 
 impl Chat {
-    /// The timer that the user sees. Lines from a pipe take whichever the topic has.
+    /// Returns the timer that the user sees. For piped lines it returns `None`, so they use the
+    /// topic's current timer.
     pub(super) fn shown_timer_ms(&self) -> Option<u64> {
         self.has_commands.then_some(self.timer.duration_ms)
     }
@@ -89,7 +90,8 @@ impl Chat {
         self.output.on_screen(|screen| screen.restore_line(line));
     }
 
-    /// Draws the conversation anew once a post on the screen has ended. A terminal cannot take out single lines.
+    /// Redraws the conversation once a post on the screen has expired, because a terminal cannot
+    /// remove single lines.
     pub(super) async fn drop_ended_posts(&mut self) -> Result<(), Failure> {
         let has_ended = self
             .timer

@@ -1,7 +1,7 @@
-//! What Tab offers: commands, options, topics and keys.
+//! Tab completion of commands, options, topics and keys.
 //!
-//! Must never put a character into the line that turns or hides what stands around it: a key that
-//! others chose is quoted.
+//! Must never insert a character that reorders or hides the text around it, so keys that other
+//! people chose are quoted.
 
 use std::time::Duration;
 
@@ -20,17 +20,17 @@ const PATIENCE: Duration = Duration::from_millis(500);
 
 /// Completes lines, on the keyboard's thread.
 pub struct LineCompleter {
-    /// Who knows topics and keys.
+    /// The client that lists topics and keys.
     pub client: Client,
     /// Whose keys are offered.
     pub topic: Option<NamedTopic>,
     /// The commands that a line can begin with, in the user's language.
     pub commands: Command,
-    /// Where the client is asked.
+    /// The runtime on which the client's requests run.
     pub runtime: Handle,
 }
 
-/// What is to be completed: the word before the cursor, and what it is.
+/// The word before the cursor that is to be completed, and its kind.
 #[derive(Debug, PartialEq, Eq)]
 struct Wanted {
     kind: Kind,
@@ -97,7 +97,7 @@ impl LineCompleter {
                 names.filter(begins).collect()
             }
             Kind::Topic => {
-                // What cannot be read completes nothing; the command says why.
+                // On an error, offer no completion. Running the command will show the error.
                 let topics = self.wait(async { self.client.topics().await.unwrap_or_default() });
                 let names = topics.into_iter().map(|topic| topic.name.to_string());
                 names.filter(begins).map(|name| quoted(&name)).collect()

@@ -1,7 +1,7 @@
-//! What others post while a line is typed.
+//! Prints other people's posts while the user types a line in the shell.
 //!
-//! Must never stop the node: when more comes than the terminal takes, some is left out, and that is
-//! said.
+//! Must never hold up the node. If more posts arrive than the terminal can print, it skips some and
+//! says so.
 
 use chrono::Local;
 use kukuri_application::views::{NamedTopic, TopicEvent};

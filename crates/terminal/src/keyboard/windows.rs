@@ -20,7 +20,7 @@ pub(crate) fn read() -> io::Result<Event> {
     Ok(read_within(None)?.expect("there is no timeout"))
 }
 
-/// The same, or `None` if nothing came within `timeout`.
+/// Like [`read`], but returns `None` if nothing arrives within `timeout`.
 pub(crate) fn read_within(timeout: Option<Duration>) -> io::Result<Option<Event>> {
     let console = Console::from(Handle::current_in_handle()?);
     let has_input = || {

@@ -42,14 +42,14 @@ pub fn finding(check: &CheckView) -> String {
     said(&check.detail, check.finding.as_ref(), |finding| {
         let words = finding.words();
         match finding {
-            // Its Japanese is only the meaning of its code.
+            // The Japanese wording only explains the code, so append the original text.
             Finding::Failed { text, .. } => format!("{} ({text})", words.ja),
             _ => words.ja,
         }
     })
 }
 
-/// What has to be mended, if something has to.
+/// Returns the cause of the problem that the checks found, if there is one.
 pub fn cause(found: &Conclusion) -> Option<String> {
     let english = found.cause.as_deref()?;
     Some(said(english, found.diagnosis.as_ref(), |diagnosis| {
@@ -57,7 +57,7 @@ pub fn cause(found: &Conclusion) -> Option<String> {
     }))
 }
 
-/// What to do about it.
+/// Returns the remedy for that problem.
 pub fn remedy(found: &Conclusion) -> Option<String> {
     let english = found.remedy.as_deref()?;
     let remedy = said(

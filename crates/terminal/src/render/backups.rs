@@ -21,7 +21,7 @@ use crate::{
     text,
 };
 
-/// Parts of the bar that shows how far a work is.
+/// The number of cells in the progress bar.
 const BAR_PARTS: usize = 20;
 
 /// `kukuri backup`
@@ -284,14 +284,14 @@ pub fn erased(erased: &ErasedView, device: Option<PeerId>) -> String {
     lines.join("\n")
 }
 
-/// How far a backup is: a hundred parts are all.
+/// Renders the progress bar of a backup.
 pub fn backup_progress(stage: String, percent: u64) -> String {
     let full = usize::try_from(percent).unwrap_or(0).min(100) * BAR_PARTS / 100;
     let bar = format!("{}{}", "#".repeat(full), " ".repeat(BAR_PARTS - full));
     format!("{stage}  [{bar}] {percent:>3} %")
 }
 
-/// The devices among which the lost ones are.
+/// Renders the table of earlier devices, from which the user picks the lost ones.
 pub fn earlier_devices(devices: &[EarlierDeviceView]) -> String {
     let mut rows = vec![[
         say!("device", "デバイス"),
@@ -315,7 +315,7 @@ pub fn earlier_devices(devices: &[EarlierDeviceView]) -> String {
     format!("{heading}\n{}", table(&rows))
 }
 
-/// What is said when nobody was asked about the devices.
+/// Returns the warning for a restore that could not ask which devices are lost.
 pub fn still_reading(devices: &[EarlierDeviceView]) -> String {
     let devices: Vec<String> = devices
         .iter()

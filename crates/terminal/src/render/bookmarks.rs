@@ -1,4 +1,4 @@
-//! The posts that the reader keeps.
+//! Renders bookmarks.
 
 use chrono::TimeZone;
 use kukuri_application::views::BookmarkView;
@@ -7,7 +7,7 @@ use super::Render;
 use crate::language::say;
 
 impl<Tz: TimeZone> Render<Tz> {
-    /// A kept post below its topic and its day, or why it is not shown.
+    /// Renders a bookmarked post below its topic and its day, or says why it is not shown.
     pub fn bookmark(&self, bookmark: &BookmarkView, columns: usize) -> String {
         match &bookmark.post {
             Some(post) => {

@@ -13,7 +13,7 @@ use crate::{
     text,
 };
 
-/// A check on a line: what came of it, its name, and what was found.
+/// Renders a check on one line: its result, its name and its finding.
 pub fn check(check: &CheckView) -> String {
     let mark = match check.result {
         CheckResult::Ok => say!("ok", "正常"),
@@ -29,7 +29,7 @@ pub fn check(check: &CheckView) -> String {
     )
 }
 
-/// The last lines: what has to be mended, and how.
+/// Renders the last lines, with the problem and its remedy.
 pub fn conclusion(found: &ChecksView) -> Vec<String> {
     let lines = cause(&found.conclusion);
     let has_warning = found.checks.iter().any(|it| it.result == CheckResult::Warn);
@@ -45,7 +45,7 @@ pub fn conclusion(found: &ChecksView) -> Vec<String> {
     }
 }
 
-/// What has to be mended, and how; nothing if nothing has to.
+/// Renders the problem and its remedy. Empty if there is no problem.
 pub(super) fn cause(found: &Conclusion) -> Vec<String> {
     let mut lines = Vec::new();
     if let Some(cause) = language::cause(found) {

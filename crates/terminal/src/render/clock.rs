@@ -1,7 +1,7 @@
-//! What is said about this machine's clock.
+//! The warnings about this machine's clock.
 //!
-//! Owns whose clock is called wrong, and what that does to posts. Must never say more than members
-//! and the system said.
+//! They say whose clock is wrong, and how that affects posts. Must never claim more than the
+//! members and the system have reported.
 
 use kukuri_domain::{
     ClockView,

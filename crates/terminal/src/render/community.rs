@@ -1,4 +1,4 @@
-//! The lines about a public topic with a founder: its hosts, its newcomers, and what hosts did.
+//! The lines about a community: its moderators, its newcomers, and the moderators' decisions.
 
 use kukuri_application::views::{
     AuthorView, CircleMember, CommunityNews, CommunityView, DismissalView, FounderView, HiddenView,
@@ -66,8 +66,8 @@ fn kept_by(topic: &TopicName, view: &CommunityView) -> String {
     )
 }
 
-/// The lines above the posts: the hosts, the description, and the pinned posts. A member gets only the start of
-/// the description; a newcomer has yet to read the rules.
+/// The lines above the posts: the moderators, the description, and the pinned posts. A member gets
+/// only the start of the description; a newcomer has yet to read the rules.
 pub fn intro(topic: &TopicName, view: &CommunityView) -> String {
     let start = excerpt(&view.about);
     let mut lines = vec![kept_by(topic, view)];
@@ -119,7 +119,7 @@ pub fn page(topic: &TopicName, view: &CommunityView) -> String {
     lines.join("\n")
 }
 
-/// What somebody outside the circle has to know.
+/// Returns the notice for a user who is waiting for approval, or is hidden.
 pub fn outside(role: CircleRole, hidden_by: Option<&AuthorView>) -> Option<String> {
     match (role, hidden_by) {
         (CircleRole::Newcomer, _) => Some(say!(
@@ -158,7 +158,7 @@ pub fn role_changed(role: CircleRole, by: &AuthorView) -> String {
     }
 }
 
-/// The line below a post of somebody outside the circle, or one that is hidden.
+/// Returns the line below a post that waits for approval, or is hidden.
 pub(super) fn post_state(post: &PostView) -> Option<String> {
     match (&post.hidden_by, post.role) {
         (Some(host), _) => Some(hidden_by(host)),
@@ -175,7 +175,7 @@ pub(crate) fn hidden_by(host: &AuthorView) -> String {
     )
 }
 
-/// How many wait, and the command that lists them.
+/// Returns the number of waiting newcomers, and the command that lists them.
 pub fn waiting(newcomers: usize, command: &str) -> Option<String> {
     let count = match newcomers {
         0 => return None,
@@ -189,7 +189,7 @@ pub fn waiting(newcomers: usize, command: &str) -> Option<String> {
     Some(format!("{count}: {command}"))
 }
 
-/// The same outside the chat.
+/// Like `waiting`, with the command for use outside the chat.
 pub fn waiting_in(topic: &TopicName, newcomers: usize) -> Option<String> {
     let command = ProfileFlags::of_process().command(&format!("newcomers {}", argument(topic)));
     waiting(newcomers, &command)
@@ -301,7 +301,7 @@ pub fn consequences(
     line
 }
 
-/// A founder has welcomed the reader, who does not follow them.
+/// Returns the line that says that a founder whom the reader does not follow has approved them.
 pub fn offer(topic: &TopicName, founder: &AuthorView) -> String {
     say!(
         "{founder} has approved you for their community. To follow them: kukuri topic founder {topic} {key}",
@@ -354,7 +354,7 @@ pub fn writer(one: &WaitingView, mark: Option<NameMark>) -> String {
     )
 }
 
-/// One line for each host and member. The founder is the first.
+/// Lists the moderators and the approved members, one on each line. The founder comes first.
 pub fn members(all: &[CircleMember]) -> String {
     let mut rows = vec![[
         say!("key", "鍵"),
@@ -382,7 +382,8 @@ pub fn listed(people: &[AuthorView]) -> String {
     Vec::from_iter(lines).join("\n")
 }
 
-/// What a host's label has done. `changed` is how many of the people got a new role.
+/// Reports the effect of a moderator's decision. `changed` is the number of people who got a new
+/// role.
 pub fn labelled(people: &[AuthorView], word: Word, changed: usize) -> String {
     let who = names(people, name);
     match (word, changed) {
@@ -419,7 +420,7 @@ pub fn labelled(people: &[AuthorView], word: Word, changed: usize) -> String {
     }
 }
 
-/// The same for a post.
+/// Reports that a post was hidden, or is no longer hidden.
 pub fn post_labelled(post: EventId, is_hidden: bool) -> String {
     if is_hidden {
         say!(

@@ -1,8 +1,8 @@
-//! What stands beside a post: whom it answers, what was said about it, how it is named; and a
-//! thread.
+//! Renders threads, and the details beside a post: whom it answers, its reactions and replies, and
+//! its id.
 //!
-//! Owns how much of it is shown. Must never stand where the text of a post can stand: what others
-//! write would pass for what the program says.
+//! These must never appear in the column of a post's text, or other people's text could pass for
+//! the program's.
 
 use chrono::TimeZone;
 use kukuri_application::{
@@ -23,7 +23,7 @@ const REACTIONS_NAMED_MAX: usize = 6;
 /// Columns of a reaction, which may be a word.
 const REACTION_COLUMNS: usize = 12;
 
-/// How far answers stand to the right of the post that they answer.
+/// The indentation of replies below the post that they answer.
 const ANSWER_INDENT: &str = "  ";
 
 impl<Tz: TimeZone> Render<Tz> {
@@ -117,7 +117,7 @@ impl<Tz: TimeZone> Render<Tz> {
         )
     }
 
-    /// The author gave a post that stands further up another text.
+    /// Reports that the author has edited a post that was shown earlier.
     pub fn edited_since(&self, post: &PostView, columns: usize) -> String {
         let id = self.seen.id_of(post.event.id());
         let name = self.writer_of(post);
@@ -136,7 +136,7 @@ impl<Tz: TimeZone> Render<Tz> {
         }
     }
 
-    /// What others say about a post that stands further up.
+    /// Reports the new reactions to a post that was shown earlier.
     pub fn reactions_changed(&self, post: &PostView, columns: usize) -> String {
         let said = match reactions(&post.reactions) {
             none if none.is_empty() => say!("no reaction any more", "リアクションはなくなりました"),
@@ -149,7 +149,7 @@ impl<Tz: TimeZone> Render<Tz> {
         self.dim(&text::shortened(&line, columns.max(text::width(&head))))
     }
 
-    /// A post that stands further up was taken back.
+    /// Reports that a post that was shown earlier has been deleted.
     pub fn deleted_since(&self, post: &PostView) -> String {
         let id = self.seen.id_of(post.event.id());
         let name = self.writer_of(post);
@@ -161,7 +161,8 @@ impl<Tz: TimeZone> Render<Tz> {
         ))
     }
 
-    /// A host has hidden a post that was shown, or shows it again.
+    /// Reports that a moderator has hidden a post that was shown earlier, or shows it again if it
+    /// is visible now.
     pub fn hidden_since(&self, post: &PostView, columns: usize) -> String {
         let Some(host) = &post.hidden_by else {
             return self.post(post, None, columns);
@@ -198,7 +199,7 @@ fn reactions(all: &[ReactionView]) -> Vec<String> {
     parts
 }
 
-/// `kukuri edit`; `sent` where something was sent for it.
+/// The answer of `kukuri edit`. `sent` is `None` if there was nothing to change.
 pub fn edited(id: EventId, sent: Option<Delivery>) -> String {
     match sent {
         Some(sent) => sent.sentence(),
@@ -210,7 +211,7 @@ pub fn edited(id: EventId, sent: Option<Delivery>) -> String {
     }
 }
 
-/// `kukuri react`; `sent` where something was sent for it.
+/// The answer of `kukuri react`. `sent` is `None` if there was nothing to change.
 pub fn reacted(to: EventId, content: &str, sent: Option<Delivery>) -> String {
     match sent {
         Some(sent) => sent.sentence(),
@@ -223,7 +224,7 @@ pub fn reacted(to: EventId, content: &str, sent: Option<Delivery>) -> String {
     }
 }
 
-/// `kukuri react --undo`; `sent` where something was sent for it.
+/// The answer of `kukuri react --undo`. `sent` is `None` if there was nothing to change.
 pub fn reaction_undone(to: EventId, sent: Option<Delivery>) -> String {
     match sent {
         Some(sent) => sent.sentence(),
@@ -257,7 +258,7 @@ pub fn deleted_post(post: &PostView) -> String {
     )
 }
 
-/// `kukuri delete`; `sent` where something was sent for it.
+/// The answer of `kukuri delete`. `sent` is `None` if there was nothing to change.
 pub fn deleted(id: EventId, sent: Option<Delivery>) -> String {
     match sent {
         Some(sent) => format!("{}\n{}", sent.sentence(), deletion_limits()),

@@ -66,7 +66,7 @@ pub fn still_in(view: &StillInView) -> String {
     )
 }
 
-/// The warning of removals that crossed, with the command that ends it.
+/// Returns the warning about two devices that removed each other, with the command that ends it.
 pub fn dispute(view: &DisputeView) -> String {
     let devices = view.devices.iter().map(|peer| {
         say!(
@@ -109,7 +109,7 @@ fn all_clear(topic: TopicId, code: &str) -> String {
     )
 }
 
-/// What members read of somebody whose devices removed each other.
+/// Returns the notice for members about a person whose devices have removed each other.
 pub fn locked_out(person: &AuthorView) -> String {
     say!(
         "The devices of {person} removed each other, so none is in. An admin must remove {person}, and then invite them again.",

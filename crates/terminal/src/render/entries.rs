@@ -1,8 +1,8 @@
-//! Entries: one line each in lists and while they are watched, their writes, and why a key holds
-//! what it holds.
+//! Renders entries: a line for each in lists and watches, their history, and why a key has its
+//! value.
 //!
-//! Owns how keys and values are quoted. Must never show a value without its quotes where other
-//! words stand beside it: what others write would pass for what the program says.
+//! Owns how keys and values are quoted. Must never show a value without quotes where other words
+//! stand beside it, or other people's text could pass for the program's.
 
 use chrono::TimeZone;
 use data_encoding::BASE64;
@@ -24,10 +24,10 @@ use crate::{
 /// Least columns that a value gets.
 const VALUE_COLUMNS_MIN: usize = 16;
 
-/// Most columns that a value gets where others stand below it.
+/// The most columns that a value gets in a table.
 const VALUE_COLUMNS_MAX: usize = 60;
 
-/// Up to here the difference of two clocks is told in milliseconds.
+/// The largest difference between two clocks that is shown in milliseconds.
 const MILLISECONDS_MAX: u64 = 10_000;
 
 /// `kukuri kv put`, `kukuri kv delete`
@@ -210,7 +210,8 @@ impl<Tz: TimeZone> Render<Tz> {
         lines.collect::<Vec<_>>().join("\n")
     }
 
-    /// A write's clock; without its day where the write before stands on the same.
+    /// Formats a write's logical timestamp. It omits the date if the previous write has the same
+    /// one.
     fn clock(&self, clock: Hlc, before: Option<UnixMs>) -> String {
         let Some(at) = self.local(clock.at()) else {
             return format!("{} ms +{}", grouped(clock.ms), clock.counter);
@@ -239,7 +240,7 @@ impl<Tz: TimeZone> Render<Tz> {
     }
 }
 
-/// Whether the write counts, and its time is over.
+/// Returns whether the write is the winner, and has expired.
 fn is_over(entry: &EntryView) -> bool {
     entry.outcome == Outcome::Deleted && entry.expires_at.is_some()
 }
@@ -304,7 +305,7 @@ pub fn entries_counted(n: u64) -> String {
     }
 }
 
-/// What an import came to.
+/// Summarises the result of an import.
 pub fn imported(written: u64, unchanged: u64, expired: u64) -> String {
     let mut text = say!(
         "{written} written, {unchanged} unchanged",

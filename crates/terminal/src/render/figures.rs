@@ -33,7 +33,7 @@ fn table_within<const N: usize>(rows: &[[String; N]], columns: Option<usize>) ->
     rows.iter().map(shown).collect::<Vec<_>>().join("\n")
 }
 
-/// Each row as a block of lines, one for each cell behind its heading.
+/// Renders each row as a block of lines, with each cell after its column's heading.
 fn cards<const N: usize>(rows: &[[String; N]]) -> String {
     let Some((headings, rows)) = rows.split_first() else {
         return String::new();
@@ -102,7 +102,8 @@ pub(crate) fn duration(ms: u64) -> String {
     }
 }
 
-/// The same for what will end: a ticket for 7 days still has 7 days a moment after it was made.
+/// Formats a remaining time. It rounds up, so that an invite for 7 days still shows 7 days just
+/// after it was made.
 pub(super) fn time_left(ms: u64) -> String {
     const MINUTE_MS: u64 = 60_000;
     match ms {

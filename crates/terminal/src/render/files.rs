@@ -255,7 +255,7 @@ pub fn forgotten_files(files: &[ForgottenView], now: UnixMs) -> String {
 }
 
 impl<Tz: TimeZone> Render<Tz> {
-    /// `kukuri file list`: the files of posts that stand newest first, the oldest first.
+    /// `kukuri file list`. It takes the posts newest first, and lists their files oldest first.
     pub fn files(&self, posts: &[PostView]) -> String {
         let mut rows = vec![[
             say!("file", "ファイル"),

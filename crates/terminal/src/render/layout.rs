@@ -1,6 +1,6 @@
-//! How long texts stand: in rows below each other, and only as much as is read at a glance.
+//! Lays out long texts: it wraps them into rows, and shows only the first few.
 //!
-//! Owns the rows. Must never cut a text without saying how to see the rest.
+//! Must never cut a text without saying how to see the rest.
 
 use kukuri_domain::TopicName;
 
@@ -10,19 +10,20 @@ use crate::{language::say, quoting::argument, text};
 /// Rows of a long text that are shown.
 const ROWS_SHOWN: usize = 10;
 
-/// Rows that are not worth a line about them.
+/// The most extra rows that are shown anyway, because a line about them would save no space.
 const ROWS_SPARE: usize = 2;
 
-/// Columns that a text needs beside its author; with less it stands below.
+/// The fewest columns that a text needs beside its author. With fewer, it goes below the author.
 const TEXT_COLUMNS_MIN: usize = 24;
 
-/// Columns below which rows end wherever the terminal ends them.
+/// The narrowest terminal for which text is wrapped. On a narrower one, the terminal breaks the
+/// rows.
 const COLUMNS_MIN: usize = 16;
 
-/// Where the text stands below its author, if there is no room beside.
+/// The indentation of a text that goes below its author.
 const NARROW_INDENT: usize = 2;
 
-/// Where the rest of a long text is to be seen.
+/// The command that shows the rest of a long text.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Rest {
     /// By a command of the chat.
@@ -31,21 +32,21 @@ pub enum Rest {
     Thread(TopicName),
 }
 
-/// How posts stand on this output.
+/// The layout of posts on this output.
 #[derive(Debug, Clone, Default)]
 pub struct Layout {
     /// Whether rows end at words within the width of the terminal. Programs want whole lines.
     pub wraps: bool,
-    /// Where the rest of a long text is to be seen; `None` if all of it is shown.
+    /// The command that shows the rest of a long text, or `None` if texts are shown in full.
     pub rest: Option<Rest>,
 }
 
-/// Where a text may stand.
+/// The area that a text may fill.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct TextArea {
     /// Column at which its further rows begin.
     pub below: usize,
-    /// Columns that its first row has in use.
+    /// The columns that are already used in its first row.
     pub used: usize,
     /// Columns of the terminal.
     pub columns: usize,
@@ -54,9 +55,9 @@ pub(super) struct TextArea {
 /// A text in its rows.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Laid {
-    /// The rows, the first without what stands before it.
+    /// The rows. The first one lacks the head that precedes it.
     pub text: String,
-    /// How many were left out.
+    /// The number of rows that were left out.
     pub left_out: usize,
 }
 

@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{heard::Heard, language::say, quoting::column, text::with_sign};
 
-/// What a member hears before leaving a private topic.
+/// Explains the consequences of leaving a private topic.
 pub fn consequences(topic: &TopicView, preview: &LeavePreview) -> String {
     let mut lines = vec![say!(
         "You leave #{topic} on all your devices. You can still read its messages, but get no new ones.",
@@ -46,7 +46,7 @@ pub fn unconfirmed(messages: &[UnconfirmedMessage]) -> Option<String> {
     (!quotes.is_empty()).then(|| list_quotes(head, &quotes))
 }
 
-/// What the owner or the last admin hears before leaving.
+/// Returns the warning for an owner or a last admin who is about to leave.
 pub fn losses(topic: &TopicName, preview: &LeavePreview) -> String {
     let mut lines = vec![if preview.is_owner {
         say!(
@@ -133,7 +133,7 @@ pub fn erasure(topic: &NamedTopic, posts: u64, has_owner_key: bool, heard: &Hear
     lines.join("\n")
 }
 
-/// What else goes with a topic from which the user has moved.
+/// Returns the extra warning for erasing the old topic after a move to a recreated one.
 pub fn erasure_of_replaced() -> String {
     say!(
         "The topic that has replaced it loses its earlier messages and photos, and you can no longer move back.",

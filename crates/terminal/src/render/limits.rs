@@ -5,7 +5,8 @@ use kukuri_domain::TopicName;
 
 use crate::language::say;
 
-/// A line for each limit that a topic has reached, and what that means for its circle.
+/// Returns a line for each limit that a topic has reached, and in a community one about the
+/// messages of approved people.
 pub(super) fn of_topic(topic: &TopicView) -> Vec<String> {
     let mut lines = reached(topic.limits);
     if topic.founder.is_some() && topic.limits.is_some_and(|it| !it.is_circle_flooded) {
@@ -34,7 +35,7 @@ fn reached(limits: Option<LimitsView>) -> Vec<String> {
     lines
 }
 
-/// The same for standard error, beside the answer of a command.
+/// Returns a warning for each limit that a topic has reached, for standard error.
 pub fn limit_warnings(topic: &TopicName, limits: Option<LimitsView>) -> Vec<String> {
     let warning = |line: String| {
         say!(

@@ -1,12 +1,12 @@
-//! Why a write lost.
+//! Explains why a write lost.
 //!
-//! Owns the comparison that is told to people; which write counts was decided by the order of
-//! [`EntryView::rank`], and must never be decided here.
+//! The order of [`EntryView::rank`] has already decided which write wins. This module must never
+//! decide that, and only describes the comparison.
 
 use kukuri_application::views::EntryView;
 use serde::Serialize;
 
-/// What a write lost by.
+/// The part of the rank by which a write lost.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(tag = "lost_by", rename_all = "snake_case")]
 pub enum LostBy {
@@ -24,7 +24,7 @@ pub enum LostBy {
 }
 
 impl LostBy {
-    /// What the second of two writes to a key, which lost, lost by.
+    /// Compares the winning write of a key with one that lost.
     pub fn of(won: &EntryView, lost: &EntryView) -> Self {
         let older_ms = won.clock.ms.saturating_sub(lost.clock.ms);
         if older_ms > 0 {

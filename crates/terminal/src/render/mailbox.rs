@@ -280,7 +280,8 @@ pub fn erased(relays: &[RelayUrl]) -> String {
     )
 }
 
-/// What stands with a conversation: an open proposal, a pause, the [`warnings`], and how a new talk opens.
+/// Returns the notices that accompany a conversation: an open proposal, a pause, the [`warnings`],
+/// and how a new direct message opens.
 pub fn notices(topic: &TopicView) -> Vec<String> {
     let Some(mailbox) = &topic.mailbox else {
         return Vec::new();
@@ -358,7 +359,7 @@ pub fn unsent(topic: &TopicView) -> Option<String> {
     ))
 }
 
-/// How a talk with a mailbox opens.
+/// Explains that a direct message can open through the mailbox.
 pub fn opens_by_mailbox(topic: &TopicView) -> Option<String> {
     let talk = in_use(topic)
         .and(unopened_talk(topic))

@@ -1,7 +1,8 @@
-//! Members: what is asked for them, how they were found, who comes and goes, what is fetched.
+//! The lines about members: how kukuri looks for them, who connects and disconnects, and what is
+//! fetched.
 //!
-//! Owns the names of sources and of ways to be found. Must never show a result of looking as it
-//! came from a peer.
+//! Owns the names of the sources of discovery. Must never show a search result unsanitised, since
+//! it may come from a peer.
 
 use kukuri_application::views::{AuthorView, ExplainView, PeerView, SourceView};
 use kukuri_domain::{
@@ -21,7 +22,7 @@ use crate::{
     text,
 };
 
-/// The third line: what is being asked for members.
+/// Returns the chat's third line, which lists the sources that are searching for members.
 pub fn looking(sources: &[SourceView]) -> String {
     let asked: Vec<String> = sources
         .iter()
@@ -42,7 +43,7 @@ pub fn looking(sources: &[SourceView]) -> String {
     )
 }
 
-/// Nobody was found so far: what came of asking, and what that means.
+/// Says that nobody has been found so far, with each source's result and what that means.
 pub fn alone(sources: &[SourceView], has_mailbox: bool) -> String {
     let asked: Vec<String> = sources
         .iter()
@@ -113,7 +114,7 @@ pub fn peers(peers: &[PeerView], now: UnixMs) -> String {
     table(&rows)
 }
 
-/// What stands for a member: the name or key of whose it is, or its own id where that is unknown.
+/// Returns a peer's label: its person's name or key, or else the peer's own id.
 fn label(peer: &PeerView, seen: &Seen) -> String {
     let author = peer.author.as_ref();
     match (&peer.name, author) {
@@ -188,7 +189,7 @@ pub fn peer_joined(
     line
 }
 
-/// A member has proved whose it is, and they have a name.
+/// Returns the line that names a peer's person, if that person has a name.
 pub fn peer_author(peer: PeerId, author: &AuthorView) -> Option<String> {
     let name = text::one_line(author.name.as_deref()?);
     Some(say!(
@@ -199,7 +200,7 @@ pub fn peer_author(peer: PeerId, author: &AuthorView) -> Option<String> {
     ))
 }
 
-/// A member that was told without a name has one.
+/// Returns the line for a member who was announced without a name, and is now known.
 pub fn peer_known(who: &str) -> String {
     say!("{name} is here", "{name} さんがいます", name = who)
 }
@@ -213,7 +214,8 @@ pub fn peer_disconnected(who: &str) -> String {
     )
 }
 
-/// The same in a chat, where `left` are still connected.
+/// Returns the chat's line for a member who has disconnected. `left` is the number of members who
+/// are still connected.
 pub fn peer_left(who: &str, left: usize) -> String {
     if left == 0 {
         say!(
@@ -288,7 +290,7 @@ pub fn explain(explain: &ExplainView, now: UnixMs) -> String {
     parts.join("\n\n")
 }
 
-/// A text of discovery, which knows machines and no people, with the names of those who are here.
+/// Replaces the peer ids in a text of discovery with the names of the connected people.
 pub(super) fn named(text: &str, peers: &[PeerView]) -> String {
     let text = text::one_line(text);
     let seen = find_namesakes(peers);
@@ -297,7 +299,7 @@ pub(super) fn named(text: &str, peers: &[PeerView]) -> String {
     })
 }
 
-/// The latest attempts; the whole ring is for JSON.
+/// Renders the latest attempts. Only the JSON output has all of them.
 fn last_attempts(explain: &ExplainView) -> String {
     const SHOWN: usize = 12;
     if explain.attempts.is_empty() {
@@ -332,7 +334,8 @@ fn last_attempts(explain: &ExplainView) -> String {
     table(&rows)
 }
 
-/// Sources that are off unless somebody configured them: not worth a word when they are.
+/// Returns whether a source is off unless the user configures it. Such a source is not mentioned
+/// while it is off.
 fn is_configured_by_hand(source: SourceKind) -> bool {
     matches!(source, SourceKind::Manual | SourceKind::Bootstrap)
 }

@@ -1,4 +1,4 @@
-//! A private topic that takes the place of another: the warning, the question, and the answers.
+//! The lines about moving to a recreated topic: the warning, the question and the answers.
 
 use chrono::TimeZone;
 use kukuri_application::views::{
@@ -29,8 +29,8 @@ impl<Tz: TimeZone> Render<Tz> {
         ))
     }
 
-    /// That warning, and how many of a page's `posts`, oldest first, stand above it. `None` if the new messages begin
-    /// on an older page.
+    /// Returns the warning about missing messages, with the number of `posts` (oldest first) that
+    /// go above it. Returns `None` if the new topic's messages begin on an older page.
     pub fn gap_in(
         &self,
         topic: &TopicView,

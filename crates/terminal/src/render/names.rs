@@ -15,7 +15,8 @@ pub fn renamed(old: &TopicName, topic: &TopicView) -> String {
     )
 }
 
-/// A new private topic got a number behind the name that another one has, or has lost its `@`.
+/// Explains why a new private topic got another name: its name was taken, so it got a number, or it
+/// began with `@`.
 pub fn numbered(taken: &TopicName, name: &TopicName) -> String {
     if kukuri_application::engine::topic_names::is_talk_name(taken) {
         return say!(

@@ -1,4 +1,4 @@
-//! How stolen member keys are replaced: the robbed member's lines, and the admin's notice.
+//! The lines about replacing stolen member keys, for the victim and for the admin.
 
 use kukuri_application::views::{
     AuthorView, ChecklistLine, Cure, KeyRequestView, RemadeView, Replacement,
@@ -19,7 +19,7 @@ pub fn key_request(request: &KeyRequestView) -> String {
     )
 }
 
-/// Who has yet to come to the topic that takes the place of `old`, and what to do next.
+/// Lists who has yet to join the topic that recreates `old`, and what to do next.
 pub fn remade(old: &TopicName, remade: &RemadeView) -> String {
     let progress = progress(old, remade);
     if remade.removed.is_empty() {

@@ -1,6 +1,6 @@
-//! Private topics: members, invites, tickets and the log, in plain sentences.
+//! The lines about private topics: their members, invites and membership log.
 //!
-//! Owns how many words each has. Must never show a ticket.
+//! Must never show an invite's secret text.
 
 use chrono::TimeZone;
 use kukuri_application::views::{
@@ -43,7 +43,7 @@ pub fn unreviewed() -> String {
     )
 }
 
-/// What stands beside a new ticket.
+/// Returns the explanation beside a new invite.
 pub fn ticket_intro(ticket: &TicketView, now: UnixMs) -> String {
     let whom = if ticket.once {
         say!(
@@ -82,7 +82,7 @@ pub fn ticket_intro(ticket: &TicketView, now: UnixMs) -> String {
     intro
 }
 
-/// What a ticket claims, before somebody joins with it.
+/// Shows what an invite claims, before the user joins with it.
 pub fn ticket(ticket: &TicketPreview, now: UnixMs) -> String {
     let inviter = &ticket.inviter;
     let by = match &inviter.name {
@@ -252,7 +252,7 @@ impl<Tz: TimeZone> Render<Tz> {
         }
     }
 
-    /// What somebody should do whose device has the owner key, once others rely on the topic.
+    /// Returns advice for a user whose device has the owner key, once the topic has other members.
     pub fn advice_for_owner(
         &self,
         topic: &TopicName,
@@ -337,7 +337,8 @@ impl<Tz: TimeZone> Render<Tz> {
 
     /// `kukuri topic log`
     pub fn membership_log(&self, log: &[LogEntryView]) -> String {
-        // A founder need not be told how they came in.
+        // Leave out the founder's own `Join` and `Admin`, which are only part of founding the
+        // topic.
         let is_founding = |entry: &&LogEntryView| match &entry.what {
             _ if entry.by_owner_key => false,
             LogWhat::Joined { invite, .. } => invite.is_none(),

@@ -1,8 +1,8 @@
-//! Who wrote what, as far as a reader has seen it: so that an answer can say whom it answers, and
-//! two authors of one name are told apart.
+//! Remembers the authors and posts that a reader has seen, so that a reply can name whom it
+//! answers, and two authors with one name can be told apart.
 //!
-//! The node marks strangers and namesakes; this adds the names that look alike only once they are cut. Must never grow without a bound: a
-//! stranger may make as many keys and posts as they like.
+//! The node marks strangers and namesakes. This adds the names that look alike only after they are
+//! cut. Must never grow without a bound, because a stranger can make any number of keys and posts.
 
 use std::collections::{HashMap, HashSet};
 
@@ -12,18 +12,18 @@ use kukuri_domain::{AuthorId, EventId, UnixMs};
 use super::{NAME_COLUMNS, PERSON_COLUMNS, removals::Removals};
 use crate::text;
 
-/// Authors and posts that are remembered, each. Far more than a screen and what its posts answer;
-/// beyond it all are forgotten, and recorded again when they come again.
+/// The most authors, and the most posts, that are remembered. That is far more than a screen needs.
+/// Beyond it, all are forgotten, and recorded again when they reappear.
 const REMEMBERED_MAX: usize = 8_192;
 
 /// After how long the node is asked for an author's mark again.
 const MARK_MS: u64 = 60_000;
 
-/// What was seen.
+/// The authors and posts that a reader has seen.
 #[derive(Debug, Clone, Default)]
 pub struct Seen {
     authors: HashMap<AuthorId, AuthorView>,
-    /// Who bears what looks like one name.
+    /// The authors by the appearance of their shortened names.
     bearers: HashMap<String, HashSet<AuthorId>>,
     /// The node's mark for an author's name, and when it gave it.
     marks: HashMap<AuthorId, (NameMark, UnixMs)>,
@@ -33,11 +33,11 @@ pub struct Seen {
     /// Ids that are as short as this screen allows, where they are wanted.
     labels: Option<Labels>,
     pub(crate) removals: Removals,
-    /// Whether the reader has asked for the text of what hosts have hidden.
+    /// Whether the reader has asked for the text of the posts that moderators have hidden.
     pub shows_hidden: bool,
 }
 
-/// What posts are called on one screen: the first digits of their ids, as many as it takes.
+/// The labels of posts on one screen: the shortest free prefix of each id.
 #[derive(Debug, Clone, Default)]
 struct Labels {
     of: HashMap<EventId, String>,
@@ -98,15 +98,14 @@ impl Seen {
         shown
     }
 
-    /// By which digits a reader names a post.
+    /// Returns the digits by which the reader can name a post.
     pub fn id_of(&self, post: EventId) -> String {
         let labels = self.labels.as_ref();
         let label = labels.and_then(|labels| labels.of.get(&post));
         label.cloned().unwrap_or_else(|| post.short())
     }
 
-    /// The posts that a reader may mean by these digits: the one that is called so, or all that
-    /// begin so.
+    /// Returns the post with this label, or else all posts whose ids begin with these digits.
     pub fn posts_called(&self, digits: &str) -> Vec<EventId> {
         let digits = digits.to_ascii_lowercase();
         let Some(labels) = self.labels.as_ref().filter(|_| !digits.is_empty()) else {
@@ -132,7 +131,7 @@ impl Seen {
             .authors
             .values()
             .filter_map(|author| author.name.as_deref());
-        // What cannot be shown as it is cannot be typed.
+        // Leave out names that are changed for display, since the user could not type them.
         let names = names.filter(|name| text::one_line(name) == *name);
         names.map(str::to_owned).collect()
     }
@@ -202,7 +201,7 @@ impl Seen {
         )
     }
 
-    /// Whether somebody else is called what looks the same.
+    /// Returns whether another author's name looks the same.
     pub fn is_shared(&self, author: &AuthorView) -> bool {
         let mark = self.marks.get(&author.pubkey);
         if mark.is_some_and(|(mark, _)| mark.is_shared()) {
@@ -226,7 +225,7 @@ impl Seen {
     }
 }
 
-/// What stands for an author: their name as far as it fits, or the begin of their key.
+/// Returns an author's name, cut to fit, or else the start of their key.
 pub(super) fn label(author: &AuthorView) -> String {
     match author.name.as_deref().map(text::one_line) {
         Some(name) => text::shortened(&name, NAME_COLUMNS),

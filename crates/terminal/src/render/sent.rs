@@ -31,7 +31,7 @@ pub fn not_delivered(sent: &SentRequestView) -> String {
     }
 }
 
-/// Why a request has not left yet.
+/// Explains why a request has not been sent yet.
 pub fn waits_for_safe_topic(sent: &SentRequestView) -> String {
     let person = person_name(&sent.to);
     if sent.is_talk {

@@ -1,7 +1,6 @@
-//! How a node and its topics stand, and the first lines of the chat and of `kukuri up`.
+//! The status lines of a node and its topics, and the first lines of the chat and of `kukuri up`.
 //!
-//! Owns how many words each has. Must never say of a topic that it is complete unless the view
-//! names with whom.
+//! Must never call a topic complete unless the view names the members with whom it is in sync.
 
 use std::collections::BTreeSet;
 
@@ -52,7 +51,7 @@ pub fn topic_intro(topic: &TopicView) -> String {
         return format!("{}  {meaning}", topic.name);
     }
     if topic.has_shared_secret {
-        // Machines compare these digits to find a mistyped secret.
+        // Show the id, which users compare between machines to find a mistyped secret.
         return say!(
             "#{topic} ({id})  private topic: whoever has the secret can join, as an owner",
             "#{topic} ({id})  非公開トピック: シークレットを持っていれば誰でも所有者として参加できます",
@@ -326,7 +325,7 @@ pub fn topics(topics: &[TopicView], now: UnixMs) -> String {
     table(&rows)
 }
 
-/// Private topics are told from public ones at a glance.
+/// Returns a topic's name, marked if it is private or a direct message.
 pub fn name_with_kind(topic: &TopicView) -> String {
     if let Some(name) = name_of_talk(topic) {
         return say!(
@@ -342,12 +341,12 @@ pub fn name_with_kind(topic: &TopicView) -> String {
     }
 }
 
-/// Why this device is not in a private topic; `None` where it is.
+/// Returns the reason why this device is not a member of a private topic, or `None` if it is one.
 fn stays_out(topic: &TopicView) -> Option<Standing> {
     topic.standing.filter(|standing| *standing != Standing::In)
 }
 
-/// What keeps a private topic from working; `None` where it works.
+/// Explains what keeps a private topic from working. Returns `None` if it works.
 pub(super) fn membership(topic: &TopicView) -> Option<String> {
     match stays_out(topic) {
         Some(standing @ Standing::Waiting) => Some(say!(
@@ -426,7 +425,7 @@ fn last_post(topic: &TopicView, now: UnixMs) -> String {
     }
 }
 
-/// Where the topic stands, in one line.
+/// Returns the topic's status in one line.
 pub(super) fn headline(topic: &TopicView) -> String {
     let stands = stands(topic);
     let members = topic.in_step.iter().map(|device| {
@@ -452,7 +451,7 @@ pub(super) fn headline(topic: &TopicView) -> String {
     }
 }
 
-/// How much of the topic is here.
+/// Says how much of the topic this device stores.
 pub(super) fn kept(topic: &TopicView) -> String {
     let others = topic.spared_bytes + topic.current_bytes;
     let recent = topic.stored_bytes.saturating_sub(others);
@@ -499,14 +498,14 @@ pub(super) fn kept(topic: &TopicView) -> String {
     parts.join("; ")
 }
 
-/// Above the posts of a page with room for so many: `None` where older ones are here, or nothing
-/// is missing.
+/// Returns the notice above a page about the messages that the quota has removed. Returns `None` if
+/// the page is full, so that older posts may be stored, or if nothing was removed.
 pub fn begin_of(page: &Posts, limit: u32) -> Option<String> {
     let is_begin = (page.posts.len() as u64) < u64::from(limit);
     is_begin.then(|| not_kept(&page.topic)).flatten()
 }
 
-/// Above the late posts that lie before a page.
+/// Returns the heading of the late posts that are older than the page.
 pub fn earlier_posts(count: usize) -> String {
     let posts = counted::earlier_posts(count as u64);
     say!(
@@ -516,12 +515,12 @@ pub fn earlier_posts(count: usize) -> String {
     )
 }
 
-/// Between those and the page.
+/// Returns the heading that separates the page from those late posts.
 pub fn newest_posts() -> String {
     say!("the newest messages:", "最新のメッセージ:")
 }
 
-/// Below the oldest posts that are here; `None` where everything is.
+/// Says from which date on this device keeps a topic's messages. Returns `None` if it keeps all.
 pub(super) fn not_kept(topic: &TopicView) -> Option<String> {
     let since = topic.complete_since?;
     let date = utc_date(since);
@@ -555,7 +554,8 @@ pub(super) fn dated_ahead(count: u64) -> Option<String> {
     })
 }
 
-/// The store began to refuse what others hold, or takes it again.
+/// Reports that the store has begun to refuse other members' events, or with `None` that it accepts
+/// them again.
 pub fn storage(stalled: Option<StalledView>) -> String {
     match stalled {
         Some(stalled) => say!(
@@ -570,7 +570,7 @@ pub fn storage(stalled: Option<StalledView>) -> String {
     }
 }
 
-/// Why nothing that others have is stored at the moment; `None` while it is.
+/// Explains why other members' events are not being stored. Returns `None` if they are.
 pub(super) fn stalled(topic: &TopicView, now: UnixMs) -> Option<String> {
     let stalled = topic.stalled?;
     Some(say!(
@@ -599,9 +599,9 @@ fn trouble(reason: StoreTrouble) -> String {
     }
 }
 
-/// A day, the same for every reader.
+/// Formats a date in UTC, so that it is the same for every reader.
 fn utc_date(at: UnixMs) -> String {
-    // An author may write any number, also one that no calendar has.
+    // An author may write any number, even one outside the calendar.
     let at = i64::try_from(at.0).ok();
     let at = at.and_then(DateTime::from_timestamp_millis);
     at.map_or_else(|| "-".to_owned(), |at| at.date_naive().to_string())
@@ -618,7 +618,7 @@ fn stands(topic: &TopicView) -> String {
     )
 }
 
-/// Where the topic stands.
+/// Returns the topic's connection state in words.
 fn state_of(topic: &TopicView) -> String {
     match topic.state {
         Some(
@@ -626,7 +626,7 @@ fn state_of(topic: &TopicView) -> String {
         ) if mailbox::in_use(topic).is_some_and(MailboxView::is_read) => {
             say!("by mailbox", "メールボックス経由")
         }
-        // The others are members all the same.
+        // Do not say "alone" in a private topic, where offline people are still members.
         Some(ConnectionState::Alone) if topic.standing.is_some() => {
             say!("nobody online", "全員オフライン")
         }
@@ -680,7 +680,7 @@ fn name_of(
     }
 }
 
-/// With whom the topic is known to be complete.
+/// Returns the line for a device that is in sync.
 fn in_step(topic: &TopicView, device: &InStepView, peers: &[PeerView], now: UnixMs) -> String {
     let age = |at: UnixMs| duration(now.0.saturating_sub(at.0));
     say!(

@@ -13,7 +13,7 @@ use crate::{
     text::with_sign,
 };
 
-/// What came of one topic's sync.
+/// Reports the result of one topic's sync.
 pub fn synced(view: &SyncView) -> String {
     let topic = &view.topic;
     let missing = view.missing;

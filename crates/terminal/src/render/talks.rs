@@ -1,6 +1,6 @@
-//! Talks between two people, and the requests of others.
+//! The lines about direct messages, and about other people's requests.
 //!
-//! Must never show more than the number of people with whom one never wrote, unless the user asks for it.
+//! Must never show more of strangers' requests than their number, unless the user asks for them.
 
 use chrono::TimeZone;
 use kukuri_application::views::{
@@ -22,7 +22,8 @@ use crate::{
 const COLUMNS: usize = 80;
 
 impl<Tz: TimeZone> Render<Tz> {
-    /// A message whose post is not here yet, in the form of a post. Nobody confirms it.
+    /// Renders a first message like a post. Its post has not arrived yet, so it has no delivery
+    /// state.
     pub fn first_message(&self, message: &FirstLine, columns: usize) -> String {
         let time = self.local(message.at).map_or_else(
             || "--:--".to_owned(),
@@ -58,7 +59,7 @@ impl<Tz: TimeZone> Render<Tz> {
             used: head.len() + 2 + text::width(&name) + 2,
             columns,
         };
-        // No command shows the rest of a message, so none is left out.
+        // Do not cut the text, because no command could show the rest.
         let layout = Layout {
             wraps: self.layout.wraps,
             rest: None,
@@ -194,7 +195,7 @@ impl<Tz: TimeZone> Render<Tz> {
         lines
     }
 
-    /// What it means that somebody asks for a second talk.
+    /// Explains a request to restart a direct message.
     pub fn begins_anew(&self, by: &AuthorView, words: &str) -> String {
         say!(
             "{who} wants to restart your direct message. Anybody who has one of their devices could ask this too.\n\
@@ -317,11 +318,11 @@ pub fn invited(author: &AuthorView) -> String {
     )
 }
 
-/// What a private topic of two is called in lists.
+/// Returns the name of a direct message for lists.
 pub(super) fn name_of_talk(topic: &TopicView) -> Option<String> {
     let talk = topic.talk.as_ref()?;
     let name = column(&topic.name, topic.id);
-    // Somebody may have another name since.
+    // The other person may have changed their name since the direct message was named.
     let now = talk.with.name.as_deref().map(text::one_line);
     Some(
         match now.filter(|now| !name.contains(&now.to_lowercase())) {
@@ -331,7 +332,7 @@ pub(super) fn name_of_talk(topic: &TopicView) -> Option<String> {
     )
 }
 
-/// How to go on after a talk that is over.
+/// Says how to continue after a direct message has ended.
 pub(super) fn after_talk(topic: &TopicView) -> Option<String> {
     let talk = topic.talk.as_ref().filter(|talk| talk.is_over)?;
     if talk.has_lost_device {
@@ -344,13 +345,13 @@ pub(super) fn after_talk(topic: &TopicView) -> Option<String> {
     ))
 }
 
-/// How many first messages of a talk that has not opened are unread.
+/// Counts the unread first messages of a direct message that has not opened.
 pub(super) fn new_lines(topic: &TopicView) -> u64 {
     let lines = topic.talk.iter().flat_map(|talk| &talk.lines);
     lines.filter(|line| line.is_new).count() as u64
 }
 
-/// That a talk is over, or for whom it waits.
+/// Says that a direct message has ended, or for whom it is waiting.
 pub(super) fn talk_state(topic: &TopicView) -> Option<String> {
     let talk = topic.talk.as_ref()?;
     if talk.has_lost_device {
@@ -372,7 +373,8 @@ fn waits_for_new_device(with: &AuthorView) -> String {
     )
 }
 
-/// The warning in a talk whose other person has lost their devices. No log says whether those were wiped.
+/// Returns the warning in a direct message whose other person has lost their devices. No log says
+/// whether those were wiped.
 pub fn talk_lost(with: &AuthorView) -> String {
     say!(
         "{who} has removed the device that was in this direct message. Run kukuri at the same time as {who}: a device restored from a backup then comes back in, and gets your messages. Until then the old device could read them, so write nothing secret.\n\
@@ -384,7 +386,7 @@ pub fn talk_lost(with: &AuthorView) -> String {
     )
 }
 
-/// The warning in a talk while the other person asks for a new one.
+/// Returns the warning in a direct message while the other person asks to restart it.
 pub fn talk_restarts(with: &AuthorView) -> String {
     say!(
         "{who} wants to restart this direct message, and may never get what you write in the old one. Answer first: kukuri talk {key}",

@@ -8,7 +8,7 @@ use kukuri_domain::peer::{ConnectionState, PathKind};
 
 use crate::language::say;
 
-/// Where a topic stands.
+/// Returns the word for a topic's connection state.
 pub fn state(state: ConnectionState) -> String {
     match state {
         ConnectionState::Starting => say!("starting", "起動中"),
@@ -31,7 +31,7 @@ pub(super) fn path(path: PathKind) -> String {
     }
 }
 
-/// Where keys are.
+/// Returns the word for a key store.
 pub(super) fn key_store(store: KeyStore) -> String {
     match store {
         KeyStore::Os => say!("os", "キーリング"),
@@ -53,7 +53,7 @@ pub(super) fn result(result: AttemptResult) -> String {
     }
 }
 
-/// What a check looks at.
+/// Returns the name of a check.
 pub fn check_name(name: CheckName) -> String {
     match name {
         CheckName::Node => say!("node", "ノード"),

@@ -68,14 +68,14 @@ impl Line {
         has_room
     }
 
-    /// What stands before the cursor.
+    /// Returns the text before the cursor.
     pub fn before_cursor(&self) -> &str {
         &self.text[..self.cursor]
     }
 
-    /// Replaces what stands before the cursor from the byte `start` on by what all of `found` begin
-    /// with, and ends the word if there is one only. `false` if that says nothing new. What was
-    /// typed since `typed` stood there stays.
+    /// Replaces the text from the byte `start` to the cursor by the common prefix of `found`, and
+    /// ends the word if there is only one candidate. Returns `false` if that adds nothing. If the
+    /// text before the cursor is no longer `typed`, it changes nothing.
     pub fn complete(&mut self, typed: &str, start: usize, found: &[String]) -> bool {
         let Some(begin) = typed.get(start..) else {
             return false;
@@ -106,7 +106,7 @@ impl Line {
         self.cursor = start;
     }
 
-    /// Deletes behind the cursor.
+    /// Deletes the grapheme after the cursor.
     pub fn delete(&mut self) {
         let end = self.after();
         self.text.replace_range(self.cursor..end, "");
@@ -153,7 +153,7 @@ impl Line {
         self.cursor = 0;
     }
 
-    /// Deletes everything behind the cursor.
+    /// Deletes everything after the cursor.
     pub fn kill_to_end(&mut self) {
         self.text.truncate(self.cursor);
     }
@@ -181,7 +181,7 @@ impl Line {
         }
     }
 
-    /// Shows the next line of the history, at last the one that was being typed.
+    /// Shows the next line of the history, and after the last one the line that was being typed.
     pub fn next(&mut self) {
         let Some((at, typed)) = self.recalled.take() else {
             return;
@@ -224,7 +224,7 @@ impl Line {
             let width = text::width(&safe);
             (safe, width)
         };
-        // Only what has room is looked at: a line may be long, and each key draws it anew.
+        // Measure only the part that fits, because a line may be long and each key redraws it.
         let (before, behind) = self.text.split_at(self.cursor);
         let mut parts = Vec::new();
         let mut cursor = 0;

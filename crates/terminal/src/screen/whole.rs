@@ -1,7 +1,7 @@
-//! The whole terminal, for a view that is drawn anew each time.
+//! A full-screen view that is redrawn each time.
 //!
-//! Owns the second screen of the terminal, so that what stood there before comes back. Must never leave
-//! it behind: not after an error, a signal or a panic.
+//! It uses the terminal's alternate screen, so that the earlier contents come back afterwards. Must
+//! never leave the alternate screen active, even after an error, a signal or a panic.
 
 use std::{
     io::{self, Stdout},
@@ -19,18 +19,18 @@ use tokio::sync::mpsc;
 
 use crate::keyboard;
 
-/// Keys that wait to be taken. Nobody types faster; when it is full, typing waits.
+/// The most keys that wait to be handled. When the channel is full, the keyboard thread blocks.
 const KEYS_CAPACITY: usize = 16;
 
-/// Whether the second screen is shown.
+/// Whether the alternate screen is shown.
 static IS_OPEN: AtomicBool = AtomicBool::new(false);
 
-/// What was pressed.
+/// A key press.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Key {
     /// A letter.
     Letter(char),
-    /// Rows up, or down where it is less than 0.
+    /// Scrolls up by this many rows, or down if the number is negative.
     Up(isize),
     /// To the first row.
     First,
@@ -100,7 +100,7 @@ impl Drop for WholeScreen {
     }
 }
 
-/// Leaves the second screen, if it is shown.
+/// Leaves the alternate screen, if it is shown.
 pub(super) fn leave() {
     if IS_OPEN.swap(false, Ordering::AcqRel) {
         // The terminal may be gone already; there is nobody left to tell.

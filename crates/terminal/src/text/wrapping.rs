@@ -7,7 +7,7 @@ use unicode_segmentation::UnicodeSegmentation as _;
 
 use super::grapheme_width;
 
-/// Marks that do not begin a row: they belong to what stands before them.
+/// Marks that must not begin a row, because they belong to the character before them.
 const ENDING: &str = "、。，．・：；？！」』）】〉》〕］｝〟’”ーゝゞ々〻…‥～〜%％°!?,.:;)]}\
     ぁぃぅぇぉっゃゅょゎゕゖァィゥェォッャュョヮヵヶㇰㇱㇲㇳㇴㇵㇶㇷㇸㇹㇺㇻㇼㇽㇾㇿ";
 
@@ -77,7 +77,7 @@ impl Rows {
     }
 }
 
-/// What stands together, each with the blanks before it.
+/// Splits a line into unbreakable pieces, each with the white space before it.
 fn pieces(line: &str) -> Vec<(&str, &str)> {
     let mut pieces = Vec::new();
     // Where the blanks, the word and the last grapheme begin.

@@ -26,21 +26,21 @@ const GAP: usize = 2;
 /// The name of a topic takes at least and at most so many columns.
 const NAME_COLUMNS: std::ops::RangeInclusive<usize> = 10..=32;
 
-/// What somebody who looks has chosen.
+/// The viewer's choices.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Look {
-    /// By what the topics are ordered.
+    /// The sort order of the topics.
     pub order: Order,
     /// Whether the last comes first.
     pub is_reversed: bool,
-    /// Topics above the first that is shown.
+    /// The number of topics that are scrolled out above the first one shown.
     pub skipped: usize,
     /// Whether colours are wanted.
     pub has_colours: bool,
 }
 
 impl Look {
-    /// Does what a key asks for. Drawing corrects a place beyond the last topic.
+    /// Handles a key. `draw` corrects a scroll position beyond the last topic.
     pub fn press(&mut self, key: Key) {
         match key {
             Key::Letter('s') => self.order = self.order.next(),
@@ -111,7 +111,7 @@ pub fn draw(frame: &mut Frame<'_>, figures: &Figures, look: &mut Look) {
     frame.render_widget(Paragraph::new(keys), foot);
 }
 
-/// The same as lines, for a pipe.
+/// Renders the figures as plain lines, for a pipe.
 pub fn lines(figures: &Figures) -> String {
     let mut topics = figures.topics.clone();
     Order::default().apply(&mut topics, false);
@@ -132,7 +132,7 @@ pub fn lines(figures: &Figures) -> String {
     lines.join("\n")
 }
 
-/// The parts one behind the other, in as many rows as they take.
+/// Joins the parts into as many rows as they need.
 fn rows_of(parts: Vec<String>, width: usize) -> Vec<String> {
     const BETWEEN: &str = " · ";
     let mut rows: Vec<String> = Vec::new();
@@ -279,7 +279,7 @@ impl Column {
         Column::Size,
     ];
 
-    /// What a narrow terminal does without, the first first.
+    /// The columns that a narrow terminal drops, in the order in which it drops them.
     const LEAVE: [Column; 7] = [
         Column::Same,
         Column::Size,
