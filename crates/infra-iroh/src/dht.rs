@@ -19,6 +19,7 @@ mod put_queue;
 mod scope;
 mod slots;
 mod source;
+mod stock_addresses;
 mod tracker;
 
 pub use address_lookup::{
@@ -30,4 +31,5 @@ pub use slots::{
     ACTIVE_PEERS_MAX, RecordError, SlotKeys, SlotRecord, decode_record, encode_record,
 };
 pub use source::DhtSource;
+pub use stock_addresses::StockAddresses;
 pub use tracker::{PublishError, SlotRecords, SlotTracker, TrackerPolicy, TrackerStats};

@@ -1,7 +1,7 @@
 //! The one iroh endpoint of a process.
 //!
 //! Owns how it is bound and what it is allowed to use. Must never ask n0's DNS or publish to its
-//! pkarr server (the preset is `Minimal`), wait for a relay, or leave an address filter to iroh's
+//! pkarr server (the preset is `Minimal`; only `dht::StockAddresses` reads there), wait for a relay, or leave an address filter to iroh's
 //! default, which publishes relays only and so nothing at all for a node without one.
 
 use std::{

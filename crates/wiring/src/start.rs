@@ -27,7 +27,7 @@ use kukuri_infra_iroh::{
     Copies, Network, NetworkConfig, SystemMetering,
     dht::{
         AddressLookupConfig, DhtAddressLookup, DhtClient, DhtConfig, DhtSource, PublishedAddresses,
-        PutRate, SlotTracker, TrackerPolicy,
+        PutRate, SlotTracker, StockAddresses, TrackerPolicy,
     },
     pairing::QuicPairing,
 };
@@ -248,12 +248,15 @@ pub async fn start(plan: Plan) -> Result<Running, Failure> {
 
     let cancel = CancellationToken::new();
     let copies = Copies::default();
-    let lookup = address_lookup_config(&settings, &copies);
-    let dht = start_dht(&settings, database.as_ref(), &keys, lookup, &cancel).await?;
     let config = NetworkConfig {
         https,
         ..network_config(&settings, &copies)
     };
+    let lookup = AddressLookupConfig {
+        stock: StockAddresses::for_network(&config)?,
+        ..address_lookup_config(&settings, &copies)
+    };
+    let dht = start_dht(&settings, database.as_ref(), &keys, lookup, &cancel).await?;
     let network = start_network(config, &keys, dht.as_ref(), kept_port, clock.clone()).await?;
     if let Some(dht) = &dht {
         network.follow(dht.client.clone());
@@ -302,6 +305,7 @@ struct Dht {
     client: DhtClient,
     tracker: SlotTracker,
     lookup: DhtAddressLookup,
+    stock: StockAddresses,
 }
 
 async fn start_dht(
@@ -321,6 +325,7 @@ async fn start_dht(
     let secret = *keys.endpoint_key.expose();
     Ok(Some(Dht {
         tracker: SlotTracker::new(client.clone(), secret.into(), policy, cancel),
+        stock: lookup.stock.clone(),
         lookup: DhtAddressLookup::new(client.clone(), secret.into(), lookup, cancel),
         client,
     }))
@@ -444,7 +449,8 @@ fn sources(
         sources.push(Arc::new(network.mdns_source()));
     }
     if let Some(dht) = dht {
-        sources.push(Arc::new(DhtSource::new(dht.tracker.clone())));
+        let source = DhtSource::new(dht.tracker.clone());
+        sources.push(Arc::new(source.with_stock_addresses(dht.stock.clone())));
     }
     if !settings.network.peers.is_empty() {
         sources.push(Arc::new(ConfiguredPeersSource::manual(

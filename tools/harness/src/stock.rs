@@ -1,21 +1,24 @@
-//! A node that is not ours: iroh-gossip with the driver of `distributed-topic-tracker`, as its
-//! README shows it.
+//! A node that is not ours: iroh-gossip with the driver of `distributed-topic-tracker`.
+//!
+//! [`serve_readme`] does only what that crate's README does, and so needs iroh's default servers. The other nodes need
+//! no server, because they add the DHT's address lookup. Only such a node can dial kukuri by its id.
 //!
 //! Owns such a node, in this process or driven by lines of JSON. Must never use a line of
 //! kukuri's network code. The tracker's driver knows the public DHT only, so it has to run where
 //! the four public bootstrap names lead to a private one; `infra_iroh::testnet` writes such a DHT.
 
-use std::{net::Ipv4Addr, sync::Arc, time::Duration};
+use std::{fs, net::Ipv4Addr, path::Path, sync::Arc, time::Duration};
 
 use anyhow::Context as _;
 use distributed_topic_tracker::{
     AutoDiscoveryGossip as _, Config, GossipReceiver, GossipSender, RecordPublisher, TopicId,
 };
 use iroh::{
-    Endpoint, RelayMode, SecretKey,
+    Endpoint, RelayMode,
     address_lookup::{AddrFilter, MemoryLookup},
     endpoint::{PortmapperConfig, presets},
     protocol::Router,
+    tls::CaTlsConfig,
 };
 use iroh_gossip::{Gossip, api::Event};
 use iroh_mainline_address_lookup::DhtAddressLookup;
@@ -54,7 +57,6 @@ const OUTPUT_CAPACITY: usize = 1_024;
 pub struct StockNode {
     endpoint: Endpoint,
     gossip: Gossip,
-    secret: SecretKey,
     _router: Router,
 }
 
@@ -73,9 +75,7 @@ impl StockNode {
         dht: &[String],
         known: Option<MemoryLookup>,
     ) -> anyhow::Result<Self> {
-        let secret = SecretKey::generate();
         let mut builder = Endpoint::builder(presets::Minimal)
-            .secret_key(secret.clone())
             .relay_mode(RelayMode::Disabled)
             .addr_filter(AddrFilter::unfiltered())
             .portmapper_config(PortmapperConfig::Disabled)
@@ -93,17 +93,19 @@ impl StockNode {
                     .addr_filter(AddrFilter::unfiltered()),
             );
         }
-        let endpoint = builder.bind().await?;
+        Ok(Self::on(builder.bind().await?))
+    }
+
+    fn on(endpoint: Endpoint) -> Self {
         let gossip = Gossip::builder().spawn(endpoint.clone());
         let router = Router::builder(endpoint.clone())
             .accept(iroh_gossip::ALPN, gossip.clone())
             .spawn();
-        Ok(Self {
+        Self {
             endpoint,
             gossip,
-            secret,
             _router: router,
-        })
+        }
     }
 
     /// The endpoint.
@@ -146,7 +148,7 @@ impl StockNode {
     fn publisher(&self, topic: &[u8; 32], tracker_secret: &[u8; 32]) -> RecordPublisher {
         RecordPublisher::new(
             TopicId::from_hash(topic),
-            SigningKey::from_bytes(&self.secret.to_bytes()),
+            SigningKey::from_bytes(&self.endpoint.secret_key().to_bytes()),
             None,
             tracker_secret.to_vec(),
             Config::default(),
@@ -184,10 +186,24 @@ pub enum Request {
 /// # Errors
 /// When the node cannot be started or the pipe breaks.
 pub async fn serve(address: Ipv4Addr, dht: &[String]) -> anyhow::Result<()> {
+    run(StockNode::start_on(address, dht, None).await?).await
+}
+
+/// The same with the endpoint of the tracker's README. It trusts the CA in this DER file, because the names of iroh's
+/// default servers must lead to the lab.
+///
+/// # Errors
+/// When the node cannot be started or the pipe breaks.
+pub async fn serve_readme(ca_file: &Path) -> anyhow::Result<()> {
+    let authority = CaTlsConfig::custom_roots([fs::read(ca_file)?.into()]);
+    let builder = Endpoint::builder(presets::N0).ca_tls_config(authority);
+    run(StockNode::on(builder.bind().await?)).await
+}
+
+async fn run(node: StockNode) -> anyhow::Result<()> {
     let (output, lines) = mpsc::channel(OUTPUT_CAPACITY);
     let mut tasks = JoinSet::new();
     tasks.spawn(print(lines));
-    let node = StockNode::start_on(address, dht, None).await?;
     let peer = hex::encode(node.endpoint.id().as_bytes());
     say(&output, json!({"type": "ready", "peer": peer})).await;
     let sender: Arc<Mutex<Option<GossipSender>>> = Arc::default();

@@ -3,7 +3,13 @@
 //! Owns the DHT's process, its route, and the bootstrap names that lead to it. The DHT and the stock
 //! tracker's nodes run as [`Role`]s of this program, so the lab needs only `kukuri` beside it.
 
-use std::{collections::BTreeSet, net::Ipv4Addr, ops::Range, path::Path, time::Duration};
+use std::{
+    collections::BTreeSet,
+    net::Ipv4Addr,
+    ops::Range,
+    path::{Path, PathBuf},
+    time::Duration,
+};
 
 use anyhow::Context as _;
 use kukuri_harness::{
@@ -47,6 +53,10 @@ pub(crate) struct Role {
     #[arg(long, hide = true, value_name = "ADDRESS")]
     serve_stock: Option<Ipv4Addr>,
 
+    /// Run the example of the stock tracker's README, which trusts the CA in this file
+    #[arg(long, hide = true, value_name = "FILE")]
+    serve_readme: Option<PathBuf>,
+
     /// Carry frames as this line does
     #[arg(long, hide = true, value_name = "LINE")]
     serve_link: Option<Line>,
@@ -76,6 +86,9 @@ impl Role {
                 None => Population::HONEST,
             };
             return Some(large_dht::serve(population, Duration::from_millis(ms), ports).await);
+        }
+        if let Some(ca_file) = &self.serve_readme {
+            return Some(stock::serve_readme(ca_file).await);
         }
         let bootstrap = stock::PUBLIC_BOOTSTRAP.map(str::to_owned);
         Some(stock::serve(self.serve_stock?, &bootstrap).await)
@@ -118,9 +131,7 @@ impl LargeNet {
     /// A machine with an address of its own, by which the DHT counts its traffic.
     pub(crate) async fn machine(&self) -> anyhow::Result<Machine> {
         let machine = self.net.lock().await.machine("host")?;
-        let names: BTreeSet<_> = bootstrap_nodes().map(|(name, _)| name).collect();
-        let hosts: Vec<_> = large_dht::bootstrap_addresses().zip(names).collect();
-        machine.namespace.set_hosts(&hosts)?;
+        machine.namespace.set_hosts(&bootstrap_hosts())?;
         Ok(machine)
     }
 
@@ -186,6 +197,12 @@ pub(crate) async fn start_role(machine: &Namespace, role: String) -> anyhow::Res
     let lab = std::env::current_exe()?;
     let lab = lab.to_str().context("the lab's path is not UTF-8")?;
     Process::start(Some(machine), lab, &[role]).await
+}
+
+/// The lines of a `hosts` file that lead the default bootstrap names to the simulated DHT.
+pub(crate) fn bootstrap_hosts() -> Vec<(Ipv4Addr, &'static str)> {
+    let names: BTreeSet<_> = bootstrap_nodes().map(|(name, _)| name).collect();
+    large_dht::bootstrap_addresses().zip(names).collect()
 }
 
 /// Name and port of the default bootstrap nodes: this build's, and those of the stock tracker, which

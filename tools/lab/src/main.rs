@@ -5,6 +5,7 @@
 //! be; the exit code says whether all of it was. Must never leave anything on the machine, nor reach
 //! beyond it: each machine of the lab is a network namespace, and none of them leads out.
 
+mod default_servers;
 mod faults;
 mod flooder;
 mod large_net;
@@ -59,7 +60,7 @@ Ctrl-C ends it and removes everything.";
 #[command(bin_name = "cargo xtask lab", version = None, after_help = EXAMPLES)]
 struct Args {
     /// What to run: names from the list, `faults`, or `all`
-    #[arg(value_name = "SCENARIO", hide_possible_values = true, required_unless_present_any = ["list", "serve_dht", "serve_liars", "serve_stock", "serve_link", "serve_flood"], value_parser = names())]
+    #[arg(value_name = "SCENARIO", hide_possible_values = true, required_unless_present_any = ["list", "serve_dht", "serve_liars", "serve_stock", "serve_readme", "serve_link", "serve_flood"], value_parser = names())]
     names: Vec<String>,
 
     /// List the scenarios and the faults; `cargo xtask test lab` runs those marked (ci)

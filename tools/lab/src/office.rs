@@ -16,7 +16,7 @@ use tempfile::TempDir;
 use crate::net::{CAPTIVE_SCRIPT, Machine, NAME_SERVER, Net};
 
 const RELAY_NAME: &str = "relay.lab.test";
-const HTTPS_PORT: u16 = 443;
+pub(crate) const HTTPS_PORT: u16 = 443;
 const PROXY_PORT: u16 = 3_128;
 
 /// The password of the proxy's user `aoi`, and both as the proxy gets them (RFC 7617).
@@ -37,16 +37,10 @@ impl Servers {
         let relay = net.machine("relay")?;
         let proxy = net.machine("proxy")?;
         let folder = TempDir::new()?;
-        make_certificates(&folder)?;
+        make_certificates(&folder, &[RELAY_NAME.to_owned()])?;
         let path = |name: &str| folder.path().join(name).display().to_string();
 
-        let certificate = path("relay.pem");
-        let key = path("relay.key");
-        let config = format!(
-            "enable_metrics = false\n[tls]\ncert_mode = \"Manual\"\n\
-             manual_cert_path = {certificate:?}\nmanual_key_path = {key:?}\n"
-        );
-        fs::write(path("relay.toml"), config)?;
+        fs::write(path("relay.toml"), tls_relay_config(&folder))?;
         let args = ["--config-path", &path("relay.toml")];
         let mut relay_server = serve(relay.namespace.name(), "iroh-relay", &args)?;
 
@@ -129,15 +123,28 @@ fn allow_only(machine: &Namespace, server: &Machine, port: u16) -> anyhow::Resul
     Ok(())
 }
 
-fn make_certificates(folder: &TempDir) -> anyhow::Result<()> {
+/// The configuration of a relay that uses the certificate in this folder.
+pub(crate) fn tls_relay_config(folder: &TempDir) -> String {
+    let certificate = folder.path().join("relay.pem");
+    let key = folder.path().join("relay.key");
+    format!(
+        "enable_metrics = false\n[tls]\ncert_mode = \"Manual\"\n\
+         manual_cert_path = {certificate:?}\nmanual_key_path = {key:?}\n"
+    )
+}
+
+/// Makes a CA (`ca.pem`, `ca.der`), and one certificate for all these names (`relay.pem`, `relay.key`).
+pub(crate) fn make_certificates(folder: &TempDir, names: &[String]) -> anyhow::Result<()> {
     const NEW: &str = "req -x509 -days 2 -nodes -newkey ec -pkeyopt ec_paramgen_curve:P-256";
+    let ca = format!("{NEW} -subj /CN=lab -keyout ca.key -out ca.pem");
+    let names = names.join(",DNS:");
     let relay = format!(
-        "-subj /CN=relay -keyout relay.key -out relay.pem -CA ca.pem -CAkey ca.key \
-         -addext subjectAltName=DNS:{RELAY_NAME} -addext basicConstraints=CA:FALSE"
+        "{NEW} -subj /CN=relay -keyout relay.key -out relay.pem -CA ca.pem -CAkey ca.key \
+         -addext subjectAltName=DNS:{names} -addext basicConstraints=CA:FALSE"
     );
-    for args in ["-subj /CN=lab -keyout ca.key -out ca.pem", &relay] {
+    for args in [&*ca, "x509 -in ca.pem -outform DER -out ca.der", &relay] {
         let mut openssl = Command::new("openssl");
-        openssl.args(NEW.split(' ')).args(args.split_whitespace());
+        openssl.args(args.split_whitespace());
         let output = openssl
             .current_dir(folder)
             .output()

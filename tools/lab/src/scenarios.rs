@@ -304,6 +304,12 @@ pub(crate) const SCENARIOS: &[Scenario] = &[
         run: |options| Box::pin(dht::mixed::mixed(options)),
     },
     Scenario {
+        name: "dht-stock",
+        about: "kukuri dials a program that does only what the stock tracker's README does",
+        in_ci: true,
+        run: |_| Box::pin(dht::readme::readme()),
+    },
+    Scenario {
         name: "dht-liars",
         about: "fifty newcomers and ten idle topics on a simulated DHT with liars and churn",
         in_ci: false,

@@ -44,6 +44,7 @@ lab_tests! {
     lab_restart,
     lab_dht_start,
     lab_dht_limits,
+    lab_dht_stock,
     lab_healthy,
     // Faults
     lab_no_network,

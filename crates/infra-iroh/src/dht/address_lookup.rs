@@ -4,14 +4,15 @@
 //! It must never open a DHT client of its own. It must never publish an address that the chosen
 //! filter leaves out, a private address in a DHT that strangers read, or user data, which elsewhere
 //! carries tags of topics. A resolve gives the first valid packet at once and later only newer ones;
-//! it never waits for a whole lookup.
+//! it never waits for a whole lookup. If the DHT has no packet, [`StockAddresses`] may have one.
 
 use std::net::SocketAddrV4;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use futures_util::StreamExt;
-use futures_util::stream::{BoxStream, once, unfold};
+use futures_util::stream::{BoxStream, iter, once, unfold};
+use futures_util::{Stream, StreamExt, TryStreamExt as _};
 use iroh::address_lookup::{
     AddrFilter, AddressLookup, EndpointData, EndpointInfo, Error as AddressLookupError, Item,
 };
@@ -28,6 +29,7 @@ use tokio_util::sync::CancellationToken;
 use tracing::debug;
 
 use super::client::{DhtClient, DhtError, Lookup, LookupOptions, Overwrite, Width, put_timeout};
+use super::stock_addresses::StockAddresses;
 use crate::{
     address::{peer_address, public_addresses},
     copies::Copies,
@@ -96,6 +98,8 @@ pub struct AddressLookupConfig {
     pub timeout: Duration,
     /// Learns of another process that publishes under the same key.
     pub copies: Copies,
+    /// Asked for an endpoint of which the DHT has no address.
+    pub stock: StockAddresses,
 }
 
 impl Default for AddressLookupConfig {
@@ -106,6 +110,7 @@ impl Default for AddressLookupConfig {
             republish: Duration::from_secs(60 * 60),
             timeout: Duration::from_secs(5),
             copies: Copies::default(),
+            stock: StockAddresses::default(),
         }
     }
 }
@@ -121,6 +126,7 @@ struct Inner {
     timeout: Duration,
     /// Pauses before the further lookups of an endpoint that has just started.
     pauses: &'static [Duration],
+    stock: StockAddresses,
     /// What iroh last told, filtered.
     data: watch::Sender<Option<EndpointData>>,
     /// Holds the publisher; dropping it aborts it.
@@ -162,6 +168,7 @@ impl DhtAddressLookup {
             filter,
             timeout: config.timeout,
             pauses: if config.uses_relays { &AGAIN } else { &[] },
+            stock: config.stock,
             data,
             _tasks: tasks,
         }))
@@ -204,8 +211,28 @@ impl AddressLookup for DhtAddressLookup {
                 }
             }
         };
-        Some(once(looked_up).flatten().boxed())
+        let stock = self.0.stock.clone();
+        Some(or_else(once(looked_up).flatten(), move || {
+            stock.resolve(endpoint_id)
+        }))
     }
+}
+
+/// The results of a lookup, followed by those of `fallback` if none of them was an address.
+fn or_else(
+    first: impl Stream<Item = Result<Item, AddressLookupError>> + Send + 'static,
+    fallback: impl FnOnce() -> Option<BoxStream<'static, Result<Item, AddressLookupError>>>
+    + Send
+    + 'static,
+) -> BoxStream<'static, Result<Item, AddressLookupError>> {
+    let is_found = Arc::new(AtomicBool::new(false));
+    let found = is_found.clone();
+    let first = first.inspect_ok(move |_| found.store(true, Ordering::Relaxed));
+    let second = once(async move {
+        let is_needed = !is_found.load(Ordering::Relaxed);
+        iter(is_needed.then(fallback).flatten()).flatten()
+    });
+    first.chain(second.flatten()).boxed()
 }
 
 impl Inner {
@@ -537,6 +564,22 @@ mod tests {
         let told = EndpointData::from_iter([ip("1.1.1.1:1")]);
         for nodes in [&[ours, public][..], &[]] {
             assert_eq!(for_readers(nodes, data.clone()), told);
+        }
+    }
+
+    #[tokio::test]
+    async fn the_fallback_is_asked_only_after_a_lookup_without_an_address() {
+        let found = |by| Ok(Item::new(EndpointInfo::new(secret().public()), by, None));
+        let failed = || Err(AddressLookupError::from_err("dht", DhtError::NoNodes));
+        for (first, expected) in [
+            (vec![], "server"),
+            (vec![failed()], "server"),
+            (vec![found("dht"), failed()], "dht"),
+        ] {
+            let results = or_else(iter(first), move || Some(iter([found("server")]).boxed()));
+            let results: Vec<_> = results.collect().await;
+            let found_by = results.iter().flatten().map(Item::provenance);
+            assert_eq!(Vec::from_iter(found_by), [expected]);
         }
     }
 

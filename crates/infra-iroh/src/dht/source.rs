@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use futures_util::stream::{iter, once, select_all, unfold};
-use futures_util::{Stream, StreamExt};
+use futures_util::{Stream, StreamExt, TryStreamExt as _};
 use iroh::EndpointId;
 use kukuri_domain::{PeerId, directory::Slot, peer::SourceKind, roster::Call};
 use kukuri_ports::{
@@ -24,6 +24,7 @@ use super::directory::{Directories, Listing};
 use super::put_queue::PutQueueError;
 use super::scope::{Load, Scope, Scopes};
 use super::slots::SlotRecord;
+use super::stock_addresses::StockAddresses;
 use super::tracker::{PublishError, Shown, SlotTracker};
 
 /// Finds members by the directory of the topic and by the slots of the minutes, and puts our record
@@ -33,6 +34,7 @@ pub struct DhtSource {
     tracker: SlotTracker,
     directories: Directories,
     scopes: Arc<Mutex<Scopes>>,
+    stock: StockAddresses,
 }
 
 impl DhtSource {
@@ -44,7 +46,14 @@ impl DhtSource {
             directories: Directories::new(tracker.clone()),
             tracker,
             scopes: Arc::new(Mutex::new(scopes)),
+            stock: StockAddresses::default(),
         }
+    }
+
+    /// Lets `stock` know the ids that tracker records name, so that it may look for their addresses.
+    #[must_use]
+    pub fn with_stock_addresses(self, stock: StockAddresses) -> Self {
+        Self { stock, ..self }
     }
 
     fn scopes(&self) -> MutexGuard<'_, Scopes> {
@@ -206,7 +215,8 @@ impl PeerSource for DhtSource {
             let minute = query.now.minute().saturating_add_signed(*offset);
             slots.push(self.slot(&query, &scope, minute).boxed());
         }
-        let merged = select_all(slots);
+        let stock = self.stock.clone();
+        let merged = select_all(slots).inspect_ok(move |found| stock.record(&query.topic, found));
         // Lookups that fail fail alike: the first error stands for all, but only once every
         // record that the others still bring has been passed on.
         unfold((merged, None), |(mut merged, mut failure)| async move {

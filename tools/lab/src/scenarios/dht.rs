@@ -6,6 +6,7 @@ pub(super) mod joining;
 pub(super) mod liars;
 pub(super) mod limits;
 pub(super) mod mixed;
+pub(super) mod readme;
 
 use std::{
     fmt,
@@ -33,6 +34,7 @@ const JOINED_AT_ONCE: usize = 20;
 enum Program<'a> {
     This,
     Older(&'a Path),
+    /// The stock tracker with the DHT's address lookup added. `readme` has the one without.
     Stock,
 }
 

@@ -1,7 +1,7 @@
 //! kukuri, the stock tracker and the older program find each other on the large DHT.
 //!
 //! The DHT discards the puts of the node that has to find the other, so each direction is proven by
-//! itself.
+//! itself. The last case has the tracker's own example, which cannot dial kukuri, and discards nothing.
 
 use std::time::Duration;
 
@@ -13,9 +13,13 @@ use kukuri_harness::{
 };
 use tokio::time::sleep;
 
-use super::{Program, older_program};
+use super::{
+    Program, older_program,
+    readme::{self, First},
+};
 use crate::{
     Options,
+    default_servers::DefaultServers,
     large_net::{LargeNet, ROUND_TRIP},
     seconds,
 };
@@ -76,7 +80,11 @@ pub(crate) async fn mixed(options: Options) -> anyhow::Result<Report> {
             Err(error) => Check::new(format!("{}: {error:#}", case.label()), false),
         }
     });
-    for check in join_all(checks).await {
+    let servers = DefaultServers::start(&net).await?;
+    let ours = net.machine().await?;
+    let example = readme::check(&net, &servers, &ours, First::Kukuri(LONG_WAIT));
+    let (checks, example) = tokio::join!(join_all(checks), example);
+    for check in checks.into_iter().chain([example]) {
         report.check(check);
     }
     Ok(report)
