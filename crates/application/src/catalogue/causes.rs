@@ -203,6 +203,9 @@ causes! {
     /// A member's device refuses this one. It was restored from a backup, and its membership log does not list this
     /// device.
     UnknownToMember = "unknown_to_member",
+    /// This device has joined by a shared secret, and only looks for the others in ways that cannot bring such machines
+    /// together, such as `network.peers`.
+    SecretNeedsDiscovery = "secret_needs_discovery",
     /// The members of a private topic encrypt with another secret than this device does.
     OtherSecret = "other_secret",
     /// This device belongs to a private topic, and lacks its secret.

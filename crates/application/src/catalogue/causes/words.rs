@@ -157,6 +157,10 @@ impl Cause {
                 "this device does not belong to one of your private topics",
                 "このデバイスは、ある非公開トピックのメンバーではありません"
             ),
+            Cause::SecretNeedsDiscovery => words!(
+                "machines with a shared secret need the DHT, a LAN or an invite to meet for the first time; configured peers are not enough",
+                "共有シークレットのマシンどうしが初めてつながるには、DHT、LAN、招待のどれかが必要です。相手を設定するだけではつながりません"
+            ),
             Cause::OtherSecret => words!(
                 "members answer, and have another secret of this private topic",
                 "メンバーは応答しますが、この非公開トピックの別の秘密を使っています"
@@ -423,6 +427,10 @@ impl Cause {
                 "tell the person who invited you, and ask for a new invite",
                 "招待した人にそのことを伝え、新しい招待を頼んでください"
             ),
+            Cause::SecretNeedsDiscovery => words!(
+                "switch on discovery.dht.enabled on both machines, or discovery.mdns.enabled if they are on one LAN; or else accept an invite from the other machine",
+                "両方のマシンで discovery.dht.enabled を有効にしてください。同じ LAN にあれば discovery.mdns.enabled でもかまいません。または、相手のマシンからの招待を受けてください"
+            ),
             Cause::OtherSecret => words!(
                 "leave kukuri running until a member sends the new one, or ask an admin for an invite",
                 "メンバーが新しい秘密を送るまで kukuri を動かしておくか、管理者に招待を頼んでください"
@@ -484,8 +492,8 @@ impl Cause {
                 "トピックの名前を一字ずつ比べ、次に時計を比べてください"
             ),
             Cause::AllOff => words!(
-                "switch one on, such as discovery.mdns.enabled, or name peers in network.peers; a new machine with a shared secret needs the DHT, mDNS or an invite",
-                "discovery.mdns.enabled などを有効にするか、network.peers に相手を書いてください。共有シークレットで新しく参加するマシンには、DHT、mDNS、招待のどれかが必要です"
+                "switch one on, such as discovery.mdns.enabled, or name peers in network.peers",
+                "discovery.mdns.enabled などを有効にするか、network.peers に相手を書いてください"
             ),
             Cause::CheckHangs => words!(
                 "try again; if the same check hangs again, look at the disk or the name server that it needs",

@@ -1,8 +1,14 @@
 //! Tests of joining a private topic by its name and a shared secret, with machines on one fake LAN.
 
+use std::sync::Arc;
+
+use kukuri_domain::{PeerId, peer::PeerSpec};
+
 use super::*;
 use crate::{
     catalogue::causes::Cause,
+    engine::ConfiguredPeersSource,
+    ports::PeerSource,
     views::{LogWhat, Role, Standing},
 };
 
@@ -11,8 +17,16 @@ const OTHER_SECRET: &str = "0123456789abcdef0123456789abcdeF";
 
 /// Starts machines that can find each other only on the LAN.
 async fn machines<const N: usize>(hub: &Hub) -> [Device; N] {
+    machines_with(hub, |peer, _| vec![hub.lan(peer)]).await
+}
+
+/// Starts machines. `sources` gets the id of each and those of the earlier ones, and returns its ways to find members.
+async fn machines_with<const N: usize>(
+    hub: &Hub,
+    sources: impl Fn(PeerId, Vec<PeerId>) -> Vec<Arc<dyn PeerSource>>,
+) -> [Device; N] {
     let clock = FakeProfile::default().clock;
-    let mut machines = Vec::new();
+    let mut machines: Vec<Device> = Vec::new();
     for _ in 0..N {
         let profile = FakeProfile::with_clock(clock.clone());
         let link = FakeLink::default();
@@ -21,7 +35,8 @@ async fn machines<const N: usize>(hub: &Hub) -> [Device; N] {
         let peer = first.client.peer_id();
         first.stop().await;
         hub.reopen(peer);
-        let node = profile.start_with(hub, &link, vec![hub.lan(peer)]).await;
+        let earlier = machines.iter().map(|it| it.client.peer_id()).collect();
+        let node = profile.start_with(hub, &link, sources(peer, earlier)).await;
         machines.push(Device {
             profile,
             link,
@@ -104,6 +119,28 @@ async fn a_mistyped_shared_secret_is_explained_and_mended_by_joining_again() {
     settle().await;
     assert_eq!(mistyped.find("lab", posted).await.text(), "hello");
     assert_eq!(pi.roles_in_lab().await, [Role::Owner; 2]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn machines_with_only_configured_peers_are_told_what_a_shared_secret_needs() {
+    let configured = |_, earlier: Vec<PeerId>| {
+        let spec = |peer| PeerSpec {
+            peer,
+            addresses: vec![address_of(peer)],
+        };
+        let peers = earlier.into_iter().map(spec).collect();
+        vec![Arc::new(ConfiguredPeersSource::manual(peers)) as _]
+    };
+    let machines: [_; 2] = machines_with(&Hub::new(), configured).await;
+    for machine in &machines {
+        machine.join_lab(SECRET).await;
+    }
+    settle().await;
+    for machine in &machines {
+        let explained = machine.client.explain(name("lab")).await;
+        let found = explained.expect("explained").conclusion.diagnosis;
+        assert_eq!(found, Some(Cause::SecretNeedsDiscovery.into()));
+    }
 }
 
 #[tokio::test(start_paused = true)]

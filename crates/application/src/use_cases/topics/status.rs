@@ -2,7 +2,7 @@
 //! It can also make the node search for members again.
 
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
-use kukuri_domain::{ClockView, TopicRef};
+use kukuri_domain::{ClockView, TopicRef, peer::SourceKind};
 
 use super::list::VIEWS_AT_ONCE;
 use crate::{
@@ -141,11 +141,19 @@ impl Running {
             let is_alone = matches!(&found, Some(it) if it.cause == Cause::NobodyElse);
             let has_others = roster.has_others(self.stored.profile.author);
             let are_offline = is_alone && has_others;
+            let is_unmet = roster.has_shared_secret() && !has_others;
+            // Until machines with a shared secret have met, each encrypts with a random secret of its own. So a peer
+            // that answers "not in this topic" may well have the same shared secret.
+            let is_refused =
+                is_unmet && matches!(&found, Some(it) if it.cause == Cause::OtherSecret);
+            let needs_discovery =
+                is_unmet && found.is_some() && cannot_call(&explained, is_refused);
+            let found = found.filter(|_| !is_refused);
             // A mistyped shared secret gives a topic of its own, to which nobody ever comes.
-            let may_be_mistyped =
-                roster.has_shared_secret() && !has_others && (is_unanswered || is_alone);
+            let may_be_mistyped = is_unmet && (is_unanswered || is_alone || is_refused);
             let of_members = [
                 (!roster.unknown_to.is_empty()).then_some(Cause::UnknownToMember),
+                needs_discovery.then_some(Cause::SecretNeedsDiscovery),
                 may_be_mistyped.then_some(Cause::NobodyWithSecret),
                 is_unanswered.then_some(Cause::Unanswered),
                 are_offline.then_some(Cause::MembersOffline),
@@ -155,6 +163,18 @@ impl Running {
         }
         Ok(explained)
     }
+}
+
+/// Whether a new machine with a shared secret has no way to call the others. Only the DHT and mDNS carry its call.
+///
+/// `is_refused` says that a peer answers, and does not know this machine. That shows that mDNS has not brought the two
+/// together, even if it is on.
+fn cannot_call(explained: &ExplainView, is_refused: bool) -> bool {
+    let is_on = |kind: SourceKind| {
+        let mut sources = explained.sources.iter();
+        sources.any(|view| view.source == kind && view.enabled)
+    };
+    !is_on(SourceKind::Dht) && (is_refused || !is_on(SourceKind::Mdns))
 }
 
 impl Stored {
