@@ -1,10 +1,13 @@
 //! The congestion controller of every connection: noq's BBRv3, with three corrections (ADR 0078).
 //!
-//! Owns what BBR is told, and the least rate. Must never hide the losses of an overflowing queue.
+//! Owns what BBR is told, and the least rate. Through a relay that limits its clients, an [`Allowance`] replaces BBR's
+//! window and pace. Must never hide the losses of an overflowing queue.
+
+mod allowance;
 
 use std::{
     any::Any,
-    sync::Arc,
+    sync::{Arc, OnceLock},
     time::{Duration, Instant},
 };
 
@@ -13,6 +16,9 @@ use iroh::endpoint::{
     QuicTransportConfigBuilder, RttEstimator,
 };
 use noq_proto::congestion::Bbr3Config;
+
+use crate::relay_limit::PathRelay;
+use allowance::{Acknowledged, Allowance};
 
 /// Up to this share, losses count as noise of a radio link or as reordering. noq's BBR slows down in
 /// each round trip with a loss, and starts anew after each packet that was only late.
@@ -26,15 +32,19 @@ pub(crate) fn transport() -> QuicTransportConfigBuilder {
     QuicTransportConfig::builder().congestion_controller_factory(Arc::new(Factory))
 }
 
+/// Tells a path's controller that the path runs through a relay. QUIC hands out only copies of a controller, which share
+/// this with the original.
+pub(crate) fn set_relay(controller: Box<dyn Controller>, relay: PathRelay) {
+    if let Ok(bbr) = controller.into_any().downcast::<Bbr>() {
+        bbr.relay.get_or_init(|| relay);
+    }
+}
+
 struct Factory;
 
 impl ControllerFactory for Factory {
     fn build(self: Arc<Self>, now: Instant, mtu: u16) -> Box<dyn Controller> {
-        Box::new(Bbr {
-            inner: Arc::new(Bbr3Config::default()).build(now, mtu),
-            loss_share: 0.0,
-            round_trip: Duration::ZERO,
-        })
+        Box::new(Bbr::new(Arc::new(Bbr3Config::default()).build(now, mtu)))
     }
 }
 
@@ -44,6 +54,25 @@ struct Bbr {
     loss_share: f64,
     /// The smoothed round trip; zero before the first acknowledgement.
     round_trip: Duration,
+    /// Stays empty on a direct path.
+    relay: Arc<OnceLock<PathRelay>>,
+    allowance: Allowance,
+}
+
+impl Bbr {
+    fn new(inner: Box<dyn Controller>) -> Self {
+        Self {
+            inner,
+            loss_share: 0.0,
+            round_trip: Duration::ZERO,
+            relay: Arc::default(),
+            allowance: Allowance::START,
+        }
+    }
+
+    fn has_limiting_relay(&self) -> bool {
+        self.relay.get().is_some_and(PathRelay::is_limiting)
+    }
 }
 
 // A method that noq adds with a default body would otherwise never reach BBR.
@@ -59,6 +88,9 @@ impl Controller for Bbr {
 
     fn on_cwnd_limited(&mut self) {
         self.inner.on_cwnd_limited();
+        if let Some(relay) = self.relay.get() {
+            relay.record_full_window();
+        }
     }
 
     fn on_ack(
@@ -73,6 +105,15 @@ impl Controller for Bbr {
         self.loss_share *= 1.0 - PACKET_WEIGHT;
         self.round_trip = rtt.get();
         self.inner.on_ack(now, sent, bytes, pn, app_limited, rtt);
+        if self.has_limiting_relay() {
+            let packet = Acknowledged {
+                bytes,
+                round_trip: now.duration_since(sent),
+                shortest_round_trip: rtt.min(),
+                is_app_limited: app_limited,
+            };
+            self.allowance.adapt(packet);
+        }
     }
 
     fn on_end_acks(&mut self, now: Instant, in_flight: u64, app_limited: bool, pn: Option<u64>) {
@@ -119,11 +160,21 @@ impl Controller for Bbr {
     }
 
     fn window(&self) -> u64 {
-        self.inner.window()
+        if self.has_limiting_relay() {
+            self.allowance.bytes()
+        } else {
+            self.inner.window()
+        }
     }
 
     fn metrics(&self) -> ControllerMetrics {
         let mut metrics = self.inner.metrics();
+        if self.has_limiting_relay() {
+            metrics.congestion_window = self.allowance.bytes();
+            metrics.pacing_rate = Some(self.allowance.pacing_rate());
+            metrics.send_quantum = None;
+            return metrics;
+        }
         // However low BBR's estimate falls, a post leaves as fast as on a new connection.
         if !self.round_trip.is_zero() {
             let least = self.initial_window() as f64 / self.round_trip.as_secs_f64();
@@ -135,6 +186,7 @@ impl Controller for Bbr {
     fn clone_box(&self) -> Box<dyn Controller> {
         Box::new(Self {
             inner: self.inner.clone_box(),
+            relay: self.relay.clone(),
             ..*self
         })
     }
@@ -153,9 +205,12 @@ mod tests {
     use iroh::{
         Endpoint, EndpointAddr,
         endpoint::{PathId, PortmapperConfig, presets},
+        metrics::SocketMetrics,
     };
+    use kukuri_ports::Route;
 
     use super::*;
+    use crate::relay_limit::RelayLimit;
 
     /// Records the packets that it is told are lost, in its window.
     #[derive(Debug, Clone)]
@@ -193,15 +248,33 @@ mod tests {
     #[test]
     fn a_few_losses_are_noise_and_many_are_congestion() {
         for (lost, told) in [(1, 0), (13, 0), (14, 1), (100, 87)] {
-            let mut bbr = Bbr {
-                inner: Box::new(Losses(0)),
-                loss_share: 0.0,
-                round_trip: Duration::ZERO,
-            };
+            let mut bbr = Bbr::new(Box::new(Losses(0)));
             for pn in 0..lost {
                 bbr.on_packet_lost(1_200, pn, Instant::now());
             }
             assert_eq!(bbr.window(), told, "of {lost}");
+        }
+    }
+
+    #[test]
+    fn only_a_relay_with_a_limit_narrows_the_window() {
+        const WIDE: u64 = 4 << 20;
+        let narrow = Allowance::START.bytes();
+        for (route, before_notice, after_notice) in [
+            (None, WIDE, WIDE),
+            (Some(Route::OwnRelay), WIDE, narrow),
+            (Some(Route::PublicRelay), narrow, narrow),
+        ] {
+            let counters = Arc::<SocketMetrics>::default();
+            let limit = RelayLimit::default();
+            limit.watch(&counters);
+            let bbr = Bbr::new(Box::new(Losses(WIDE)));
+            if let Some(route) = route {
+                set_relay(bbr.clone_box(), PathRelay { route, limit });
+            }
+            assert_eq!(bbr.window(), before_notice, "{route:?}");
+            counters.relay_conns_ratelimited.inc();
+            assert_eq!(bbr.window(), after_notice, "{route:?}");
         }
     }
 

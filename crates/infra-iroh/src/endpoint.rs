@@ -22,8 +22,15 @@ use kukuri_domain::{ip::is_public, wire::AGENT_BYTES_MAX};
 use kukuri_ports::NetworkError;
 
 use crate::{
-    address::public_addresses, congestion, connections::Connections, copies::Copies,
-    dht::PublishedAddresses, dns::Resolver, https::HttpsConfig, known::KnownAddresses,
+    address::public_addresses,
+    congestion,
+    connections::Connections,
+    copies::Copies,
+    dht::PublishedAddresses,
+    dns::Resolver,
+    https::HttpsConfig,
+    known::KnownAddresses,
+    relay_limit::{RelayLimit, RelayedPaths},
 };
 
 /// Which parts of the world a node uses.
@@ -143,6 +150,7 @@ pub(crate) async fn bind(
     config: &NetworkConfig,
     known: &KnownAddresses,
     connections: &Connections,
+    relay_limit: &RelayLimit,
     mut lookups: Vec<Box<dyn AddressLookup>>,
 ) -> Result<Endpoint, NetworkError> {
     let port_mapping = if config.port_mapping {
@@ -156,6 +164,7 @@ pub(crate) async fn bind(
         .portmapper_config(port_mapping)
         .hooks(connections.clone())
         .hooks(known.dials().clone())
+        .hooks(RelayedPaths::new(relay_limit.clone()))
         .address_lookup(known.lookup());
     for addr in &config.external_addrs {
         builder = builder.external_addr(*addr);
@@ -171,6 +180,7 @@ pub(crate) async fn bind(
             other(error)
         }
     })?;
+    relay_limit.watch(&endpoint.metrics().socket);
     for relay in &config.pkarr_relays {
         let url = relay.parse::<RelayUrl>().map_err(other)?;
         let resolver = PkarrResolver::builder(url.into()).into_address_lookup(&endpoint);

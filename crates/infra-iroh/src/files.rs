@@ -10,7 +10,7 @@ mod route;
 mod server;
 
 pub(crate) use client::{FilesClient, transport_config};
-pub(crate) use route::route_of;
+pub(crate) use route::{route_of, route_over};
 pub(crate) use server::FilesServer;
 
 /// Greatest size of an opener's frame, and of a `Welcome`. The longest request names 64 files in 2,371

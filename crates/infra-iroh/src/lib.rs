@@ -39,6 +39,7 @@ mod metering;
 mod network;
 mod pending_dials;
 mod ranking;
+mod relay_limit;
 mod serving;
 mod shares;
 mod silent_paths;

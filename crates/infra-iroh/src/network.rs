@@ -63,6 +63,7 @@ use crate::{
     meet::MeetServer,
     meetings::Meetings,
     meters::{self, GossipMeter, LibraryCounter, SyncMeter},
+    relay_limit::RelayLimit,
     serving::STREAMS_PER_CONNECTION_MAX,
     shares::EXCHANGES_PER_PEER_MAX,
     silent_paths::close_silent_paths,
@@ -105,6 +106,7 @@ struct Inner {
     tasks: Tasks,
     uses_relays: bool,
     home_relay: HomeRelay,
+    relay_limit: RelayLimit,
     is_closed: AtomicBool,
     /// Cancelled when nothing answers at its addresses any more.
     ended: CancellationToken,
@@ -127,7 +129,8 @@ impl Network {
         let connections = Connections::default();
         let topics = Topics::new();
         let secret = SecretKey::from_bytes(secret);
-        let endpoint = bind(secret, &config, &known, &connections, lookups).await?;
+        let relay_limit = RelayLimit::default();
+        let endpoint = bind(secret, &config, &known, &connections, &relay_limit, lookups).await?;
         let local = peer_id(endpoint.id());
         let agent = config.wire_agent();
         let tasks = Tasks::new(CancellationToken::new());
@@ -234,6 +237,7 @@ impl Network {
             tasks,
             uses_relays,
             home_relay,
+            relay_limit,
             is_closed,
             ended: CancellationToken::new(),
         })))
@@ -558,6 +562,7 @@ impl TopicNetwork for Network {
                     .get()
                     .iter()
                     .any(RelayStatus::is_connected),
+                limited: self.0.relay_limit.is_felt(std::time::Instant::now()),
             },
         }
     }

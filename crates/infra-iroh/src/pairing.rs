@@ -31,6 +31,7 @@ use crate::{
     home_relay::HomeRelay,
     known::KnownAddresses,
     ranking::Ranking,
+    relay_limit::RelayLimit,
     stream::{StreamError, broken, read_frame, write_frame},
 };
 
@@ -303,7 +304,8 @@ async fn open(
     };
     let known = KnownAddresses::default();
     let connections = Connections::default();
-    let endpoint = bind(secret, &config, &known, &connections, Vec::new()).await?;
+    let limit = RelayLimit::default();
+    let endpoint = bind(secret, &config, &known, &connections, &limit, Vec::new()).await?;
     let dialler = Dialler::new(endpoint.clone(), known, config.own_relays());
     Ok((endpoint, dialler))
 }

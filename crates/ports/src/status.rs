@@ -46,6 +46,9 @@ pub struct RelayView {
     pub enabled: bool,
     /// Whether the node is connected to one.
     pub connected: bool,
+    /// Whether a relay has limited how fast this node sends, in the last five minutes.
+    #[serde(default)]
+    pub limited: bool,
 }
 
 /// What a part of the node carried since it started.

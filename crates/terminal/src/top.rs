@@ -249,6 +249,7 @@ pub(crate) mod tests {
             relay: RelayView {
                 enabled: true,
                 connected: true,
+                limited: false,
             },
             traffic: TrafficView {
                 sent_bytes: 8 << 20,

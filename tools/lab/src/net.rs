@@ -55,6 +55,8 @@ pub(crate) struct Net {
     lines: u8,
     dht: Machine,
     is_captive: bool,
+    /// The names that lead past the captive name server, to servers on machines of their own.
+    hosts: Vec<(Ipv4Addr, &'static str)>,
 }
 
 /// A machine with an address that all others reach.
@@ -104,6 +106,7 @@ impl Net {
             lines,
             dht,
             is_captive: false,
+            hosts: Vec::new(),
         })
     }
 
@@ -197,12 +200,27 @@ impl Net {
         let machine = self.machine("relay")?;
         let host = machine.address.to_string();
         let namespace = machine.namespace.name().to_owned();
-        Relay::new(&host, namespace, Some(machine)).await
+        Relay::new(&host, namespace, String::new(), Some(Box::new(machine))).await
     }
 
     /// Starts a relay that nodes know by a name, which [`start_captive_dns`](Self::start_captive_dns) resolves.
     pub(crate) async fn start_named_relay(&self) -> anyhow::Result<Relay> {
-        Relay::new("relay.example", self.servers().name().to_owned(), None).await
+        let namespace = self.servers().name().to_owned();
+        Relay::new("relay.example", namespace, String::new(), None).await
+    }
+
+    /// Starts a relay at the end of a line, with `limits` as that section of its configuration. Machines that are made
+    /// later know its name, if [`start_captive_dns`](Self::start_captive_dns) was called.
+    pub(crate) async fn start_far_relay(
+        &mut self,
+        name: &'static str,
+        line: Line,
+        limits: String,
+    ) -> anyhow::Result<Relay> {
+        let far = self.machine_behind(line).await?;
+        self.hosts.push((far.machine.address, name));
+        let namespace = far.machine.namespace.name().to_owned();
+        Relay::new(name, namespace, limits, Some(Box::new(far))).await
     }
 
     /// Where the DHT begins, as the configuration takes it.
@@ -288,7 +306,7 @@ impl Net {
     /// Leads the names that kukuri knows by default to the lab.
     fn lead_names(&self, machine: &Namespace) -> anyhow::Result<()> {
         if self.is_captive {
-            return machine.set_hosts(&[]);
+            return machine.set_hosts(&self.hosts);
         }
         let relays = probe::default_relays();
         let relays = relays
@@ -352,17 +370,26 @@ impl Home {
 pub(crate) struct Relay {
     url: String,
     namespace: String,
+    /// The section of its configuration that limits the clients, if any.
+    limits: String,
     // Dropped before the machine on which it runs, and the folder that it reads.
     server: Option<Served>,
-    _machine: Option<Machine>,
+    /// Its own machine, with or without a slow line, which is only kept.
+    _machine: Option<Box<dyn Send + Sync>>,
     folder: TempDir,
 }
 
 impl Relay {
-    async fn new(host: &str, namespace: String, machine: Option<Machine>) -> anyhow::Result<Self> {
+    async fn new(
+        host: &str,
+        namespace: String,
+        limits: String,
+        machine: Option<Box<dyn Send + Sync>>,
+    ) -> anyhow::Result<Self> {
         let mut relay = Self {
             url: format!("http://{host}:{RELAY_PORT}"),
             namespace,
+            limits,
             server: None,
             _machine: machine,
             folder: TempDir::new()?,
@@ -375,7 +402,8 @@ impl Relay {
     pub(crate) async fn start(&mut self) -> anyhow::Result<()> {
         let config = self.folder.path().join("relay.toml");
         let bind = format!("http_bind_addr = \"0.0.0.0:{RELAY_PORT}\"");
-        std::fs::write(&config, format!("{bind}\nenable_metrics = false\n"))?;
+        let limits = &self.limits;
+        std::fs::write(&config, format!("{bind}\nenable_metrics = false\n{limits}"))?;
         let args = ["--config-path", &config.to_string_lossy()];
         let server = serve(&self.namespace, "iroh-relay", &args)?;
         self.server.insert(server).listens(RELAY_PORT).await

@@ -202,6 +202,12 @@ pub(crate) const SCENARIOS: &[Scenario] = &[
         run: |options| Box::pin(bystanders::story("relay-refuses", options)),
     },
     Scenario {
+        name: "slow-relay",
+        about: "another one: a file goes through a relay that carries 40 kB/s",
+        in_ci: true,
+        run: |options| Box::pin(bystanders::story("relay-40k-in-file", options)),
+    },
+    Scenario {
         name: "loss",
         about: "five machines lose three packets of ten",
         in_ci: false,
@@ -298,16 +304,16 @@ pub(crate) const SCENARIOS: &[Scenario] = &[
         run: |options| Box::pin(dht::joining::join(options, 2 * ROUND_TRIP)),
     },
     Scenario {
-        name: "dht-mixed",
-        about: "kukuri and the stock tracker find each other on the simulated DHT",
-        in_ci: false,
-        run: |options| Box::pin(dht::mixed::mixed(options)),
-    },
-    Scenario {
         name: "dht-stock",
         about: "kukuri dials a program that does only what the stock tracker's README does",
         in_ci: true,
         run: |_| Box::pin(dht::readme::readme()),
+    },
+    Scenario {
+        name: "dht-mixed",
+        about: "kukuri and the stock tracker find each other on the simulated DHT",
+        in_ci: false,
+        run: |options| Box::pin(dht::mixed::mixed(options)),
     },
     Scenario {
         name: "dht-liars",

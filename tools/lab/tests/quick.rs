@@ -41,6 +41,7 @@ lab_tests! {
     lab_restore,
     lab_sleeping_member,
     lab_dead_relay,
+    lab_slow_relay,
     lab_restart,
     lab_dht_start,
     lab_dht_limits,

@@ -318,7 +318,7 @@ export type CandidatesView = {
  * Something that has to be mended. Of several causes the first in this list is reported, because the later
  * ones may follow from it.
  */
-export type Cause = "disk_full" | "read_only" | "database_damaged" | "old_program" | "database" | "disk_low" | "keyring_locked" | "keyring_slow" | "no_keyring" | "keys" | "profile_in_use" | "node_version" | "node" | "node_killed" | "port_taken" | "wrong_interface" | "clock_ahead" | "clock_behind" | "false_names" | "proxy" | "proxy_ignored" | "relay_certificate" | "no_internet" | "no_network" | "udp_blocked" | "dht" | "removed" | "invite_ended" | "invite_withdrawn" | "invite_used" | "not_in_topic" | "unknown_to_member" | "secret_needs_discovery" | "other_secret" | "no_secret_yet" | "no_log_yet" | "no_member_online" | "other_version" | "peer_elsewhere" | "relay_only" | "only_ipv6" | "relay_version" | "relay_refuses" | "relay_down" | "no_way_through" | "search_timed_out" | "no_address" | "name_or_clock" | "all_off" | "check_hangs" | "lost_device" | "web_closed" | "web_certificate" | "web_public_url" | "web_loopback" | "web_app" | "push_contact" | "push_failed" | "clock_off" | "dated_ahead" | "time_limit" | "pkarr_relay_down" | "multicast" | "clocks_differ" | "clock_of_member" | "nobody_with_secret" | "unanswered" | "members_offline" | "nobody_else";
+export type Cause = "disk_full" | "read_only" | "database_damaged" | "old_program" | "database" | "disk_low" | "keyring_locked" | "keyring_slow" | "no_keyring" | "keys" | "profile_in_use" | "node_version" | "node" | "node_killed" | "port_taken" | "wrong_interface" | "clock_ahead" | "clock_behind" | "false_names" | "proxy" | "proxy_ignored" | "relay_certificate" | "no_internet" | "no_network" | "udp_blocked" | "dht" | "removed" | "invite_ended" | "invite_withdrawn" | "invite_used" | "not_in_topic" | "unknown_to_member" | "secret_needs_discovery" | "other_secret" | "no_secret_yet" | "no_log_yet" | "no_member_online" | "other_version" | "peer_elsewhere" | "relay_only" | "only_ipv6" | "relay_version" | "relay_refuses" | "relay_down" | "no_way_through" | "search_timed_out" | "no_address" | "name_or_clock" | "all_off" | "check_hangs" | "lost_device" | "web_closed" | "web_certificate" | "web_public_url" | "web_loopback" | "web_app" | "push_contact" | "push_failed" | "clock_off" | "dated_ahead" | "time_limit" | "pkarr_relay_down" | "multicast" | "relay_limits" | "clocks_differ" | "clock_of_member" | "nobody_with_secret" | "unanswered" | "members_offline" | "nobody_else";
 
 /** The data that a screen should read again, after a change on any of the user's devices. */
 export type Changed = "inbox" | "preferences" | "drafts" | "names" | "presence" | "photos" | "key_requests";
@@ -1421,6 +1421,9 @@ export type Finding =
   }
   | {
     "kind": "relay_connected"
+  }
+  | {
+    "kind": "relay_limits"
   }
   | {
     "kind": "relay_answers"
@@ -3389,6 +3392,8 @@ export type RelayView = {
   enabled: boolean;
   /** Whether the node is connected to one. */
   connected: boolean;
+  /** Whether a relay has limited how fast this node sends, in the last five minutes. */
+  limited: boolean;
 };
 
 /** A recreated topic, and which members of the old one have joined it. */

@@ -274,6 +274,8 @@ causes! {
     PkarrRelayDown = "pkarr_relay_down",
     /// Multicast is not possible.
     Multicast = "multicast",
+    /// A relay limits how fast this node sends.
+    RelayLimits = "relay_limits",
     /// The clocks of this machine and of a member differ.
     ClocksDiffer = "clocks_differ",
     /// The clock of a member is wrong.

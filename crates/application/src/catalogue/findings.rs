@@ -294,6 +294,8 @@ pub enum Finding {
 
     /// The node is connected to a relay.
     RelayConnected,
+    /// A relay has lately limited how fast the node sends.
+    RelayLimits,
     /// A relay answers.
     RelayAnswers,
     /// A relay answers, and refuses the handshake.

@@ -23,7 +23,8 @@ pub(crate) fn route_of(connection: &Connection) -> Route {
     routes.min().unwrap_or_default()
 }
 
-fn route_over(relay: &RelayUrl) -> Route {
+/// The route of a path through this relay.
+pub(crate) fn route_over(relay: &RelayUrl) -> Route {
     let host = relay.host_str().unwrap_or_default().trim_end_matches('.');
     if PUBLIC_DOMAINS.iter().any(|domain| host.ends_with(domain)) {
         Route::PublicRelay

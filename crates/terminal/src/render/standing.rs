@@ -172,6 +172,7 @@ pub fn node_status(status: &StatusView, peers: &[PeerView], now: UnixMs) -> Stri
     }
     lines.extend(clock(&status.clock));
     lines.extend(status.other_copy.as_ref().map(other_copy));
+    lines.extend(relay_limit(status));
     lines.extend(status.warnings.iter().map(crate::language::finding));
     lines.push(String::new());
     lines.push(topics(&status.topics, now));
@@ -215,6 +216,7 @@ pub fn status(status: &StatusView, topic: &TopicView, peers: &[PeerView], now: U
         time = duration(status.uptime_ms)
     ));
     lines.extend(network_lines(status));
+    lines.extend(relay_limit(status));
     lines.extend(compared_devices(topic, peers, now));
     lines.extend(super::mailbox::status(std::slice::from_ref(topic), now));
     let c = &topic.counters;
@@ -263,6 +265,11 @@ fn network_lines(status: &StatusView) -> [String; 2] {
         ),
         place,
     ]
+}
+
+fn relay_limit(status: &StatusView) -> Option<String> {
+    let is_limited = status.discovery.relay.limited;
+    is_limited.then(|| language::chosen(Finding::RelayLimits.words()))
 }
 
 fn discovery_line(status: &StatusView) -> String {

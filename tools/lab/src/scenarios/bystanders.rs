@@ -13,7 +13,7 @@ use kukuri_harness::stats::{Check, Report};
 use tokio::time::sleep;
 
 use crate::Options;
-use stage::{Stage, Work};
+use stage::{Stage, Work, throttling::Throttle};
 
 /// How long the slowest post may take.
 const SLOWEST_TARGET: Duration = Duration::from_secs(2);
@@ -47,6 +47,8 @@ enum Failure {
     RelayStalls,
     /// Nothing listens at her relay's port, while she stays connected directly.
     SpareRelayRefuses,
+    /// Oma shares the relay of the others, which has a rate limit.
+    RelayThrottles(Throttle),
     /// No packet reaches the server of the family's mailbox.
     MailboxIsSilent,
     /// No packet reaches the name server.
@@ -79,6 +81,11 @@ const STORIES: &[Story] = &[
     ("relay-is-silent", Failure::RelayIsSilent, None),
     ("relay-stalls", Failure::RelayStalls, Some(Work::File)),
     ("spare-relay-refuses", Failure::SpareRelayRefuses, None),
+    Throttle::public(1_000_000).story("relay-1m-in-file", Work::File),
+    Throttle::public(250_000).story("relay-250k-in-file", Work::File),
+    Throttle::public(40_000).story("relay-40k-in-file", Work::File),
+    Throttle::public(40_000).story("relay-40k-in-sync", Work::Sync),
+    Throttle::own(250_000).story("own-relay-250k-in-file", Work::File),
     ("mailbox-is-silent", Failure::MailboxIsSilent, None),
     ("names-are-silent", Failure::NamesAreSilent, None),
     ("dht-is-silent", Failure::DhtIsSilent, None),
@@ -91,6 +98,13 @@ impl Failure {
             self,
             Self::RelayRefuses | Self::RelayIsSilent | Self::RelayStalls
         )
+    }
+
+    fn throttle(self) -> Option<Throttle> {
+        match self {
+            Self::RelayThrottles(throttle) => Some(throttle),
+            _ => None,
+        }
     }
 
     fn watched(self) -> Duration {
@@ -150,10 +164,15 @@ async fn play(
     }
     for (way, slowest) in [("direct", direct), ("relayed", relayed)] {
         let what = format!("{name}: the slowest {way} post");
-        report.check(Check::time(&what, slowest, SLOWEST_TARGET));
+        let target = failure.throttle().map_or(SLOWEST_TARGET, Throttle::target);
+        report.check(Check::time(&what, slowest, target));
         // With `--eventually` that time may be as long as the deadline, which is longer than a stall.
         let has_stalled = slowest > deadline() / 6;
         report.check(Check::new(format!("{what} has not stalled"), !has_stalled));
+    }
+    if let Some(throttle) = failure.throttle() {
+        let carried = throttle.carries(began.elapsed());
+        return stage.check_throttled(name, work, carried, report).await;
     }
     let shared = stage.share_value_and_file().await;
     let what = format!("{name}: a value and a file arrive");

@@ -330,7 +330,7 @@ export function statusOf(world: World): StatusView {
         traffic: { sent_bytes: 410_000, received_bytes: 930_000 },
       },
       mdns: { enabled: true },
-      relay: { enabled: true, connected: true },
+      relay: { enabled: true, connected: true, limited: false },
     },
     clock: { members: 0, dispute: null, is_synchronised: null },
     other_copy: world.scene.isCopied

@@ -245,6 +245,10 @@ impl Cause {
                 "no Pkarr relay answers, and members that need one do not find this node's address",
                 "どの Pkarr リレーも応答しません。それが必要なメンバーは、このノードのアドレスを見つけられません"
             ),
+            Cause::RelayLimits => words!(
+                "a relay limits how fast this node sends, so files and history are slow for members without a direct connection",
+                "リレーがこのノードの送信速度を制限しています。直接つながっていないメンバーには、ファイルや履歴が届くのが遅くなります"
+            ),
             Cause::Multicast => words!(
                 "members on the same LAN are not found by multicast",
                 "同じ LAN のメンバーをマルチキャストで見つけられません"
@@ -506,6 +510,10 @@ impl Cause {
             Cause::PkarrRelayDown => words!(
                 "see whether the relay in network.pkarr_relays runs, and whether its address is right",
                 "network.pkarr_relays のリレーが動いているか、そのアドレスが正しいか確かめてください"
+            ),
+            Cause::RelayLimits => words!(
+                "wait, or open kukuri's UDP port on one side, or let all members name a relay without a limit in network.relays",
+                "そのまま待つか、どちらかの側で kukuri の UDP ポートを開けるか、メンバー全員が network.relays に制限のないリレーを設定してください"
             ),
             Cause::Multicast => words!(
                 "connect to a network, or allow multicast on this one (guest networks often forbid it)",

@@ -372,6 +372,10 @@ impl Finding {
                 "インターネットから応答がなく、TCP も使えません: {why}"
             ),
             Finding::RelayConnected => words!("the node is connected to one", "接続しています"),
+            Finding::RelayLimits => words!(
+                "a relay has limited this node's sending speed in the last five minutes",
+                "この 5 分の間に、リレーがこのノードの送信速度を制限しました"
+            ),
             Finding::RelayAnswers => words!("one answers", "応答します"),
             Finding::RelayRefuses { why } => words!(
                 "one answers, and refuses the handshake: {why}",

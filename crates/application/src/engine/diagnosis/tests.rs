@@ -247,6 +247,7 @@ fn a_silent_relay_is_named_where_one_is_used() {
     let relay = |connected| RelayView {
         enabled: true,
         connected,
+        limited: false,
     };
     let network = |connected| NetworkStatus {
         relay: relay(connected),

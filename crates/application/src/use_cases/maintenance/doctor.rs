@@ -134,6 +134,9 @@ impl Doctor {
             run.check(CheckName::Clock, async { warning }).await?;
         }
         self.check_network(&mut run, node).await?;
+        if let Some(warning) = node.and_then(relays::limit) {
+            run.check(CheckName::Relay, async { warning }).await?;
+        }
         let web = async {
             match node {
                 Some(node) => web::check(&*node.client).await,

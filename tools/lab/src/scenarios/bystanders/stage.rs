@@ -1,5 +1,6 @@
 //! The four members with their topics and servers, and what can be done to them.
 
+pub(super) mod throttling;
 mod values;
 
 use std::{
@@ -69,6 +70,8 @@ pub(super) struct Stage {
     other: TopicName,
     /// A private topic of all four.
     family: TopicName,
+    /// A public topic of Mika and Ren alone, in which Ken cannot pass their posts on.
+    pair: Option<TopicName>,
     omas_relay: Relay,
     // The servers are dropped before the machines on which they run.
     _relay: Relay,
@@ -85,7 +88,11 @@ impl Stage {
     pub(super) async fn start(failure: Failure, program: Option<&Path>) -> anyhow::Result<Self> {
         let mut net = Net::new()?;
         let dht_and_names = [net.start_dht(0).await?, net.start_captive_dns().await?];
-        let relay = net.start_named_relay().await?;
+        let throttle = failure.throttle();
+        let relay = match throttle {
+            Some(throttle) => throttle.start_relay(&mut net).await?,
+            None => net.start_named_relay().await?,
+        };
         let omas_relay = net.start_relay().await?;
         let machines = net.machines(3)?;
         let is_slow = failure == Failure::ReadsSlowly;
@@ -95,7 +102,7 @@ impl Stage {
         let all: Vec<&Machine> = machines.iter().chain([&omas_machine.machine]).collect();
         for direct in &all[..2] {
             net.cut(direct, all[2])?;
-            if failure.is_oma_relayed() {
+            if failure.is_oma_relayed() || throttle.is_some() {
                 net.cut(direct, all[3])?;
             }
         }
@@ -112,6 +119,8 @@ impl Stage {
             let mut node = net.profile(&machine.namespace)?;
             relay.help(&mut node);
             node.set_program(program);
+            // The large file may also go through a public relay.
+            node.set("files.public_relay_bytes_max", "0");
             if let Some(mailbox) = &mailbox {
                 node.set("mailbox.allow", mailbox.url());
                 node.set("mailbox.suggested", mailbox.url());
@@ -122,7 +131,7 @@ impl Stage {
             profile(all[0], &relay)?,
             profile(all[1], &relay)?,
             profile(all[2], &relay)?,
-            profile(all[3], &omas_relay)?,
+            profile(all[3], throttle.map_or(&omas_relay, |_| &relay))?,
         ];
         up(&mut nodes).await?;
         let [mika, ken, ren, oma] = nodes;
@@ -135,6 +144,7 @@ impl Stage {
             lobby: "lobby".parse()?,
             other: "other".parse()?,
             family: "family".parse()?,
+            pair: throttle.map(|_| "pair".parse()).transpose()?,
             omas_relay,
             _relay: relay,
             _mailbox: mailbox,
@@ -145,6 +155,7 @@ impl Stage {
             net,
         };
         stage.meet().await?;
+        stage.join_pair().await?;
         if has_mailbox {
             stage.open_mailbox().await?;
         }
@@ -253,16 +264,19 @@ impl Stage {
                 self.omas_relay.kill();
                 Ok(())
             }
+            // The relay has its limit from the start.
+            Failure::RelayThrottles(_) => Ok(()),
             Failure::MailboxIsSilent => self.mailbox_machine.lose(1.0),
             Failure::NamesAreSilent => self.net.silence_name_server(),
             Failure::DhtIsSilent => self.net.silence_dht(),
         }
     }
 
-    /// Mika and a member post in turns, in both of their topics. Returns how long the slowest post took.
+    /// Mika and a member post in turns, in each of their topics. Returns how long the slowest post took.
     pub(super) async fn talk_with(&self, member: &Kukuri) -> anyhow::Result<Duration> {
         let mut slowest = Duration::ZERO;
-        for topic in [&self.other, &self.family] {
+        let pair = self.pair.iter().filter(|_| std::ptr::eq(member, &self.ren));
+        for topic in [&self.other, &self.family].into_iter().chain(pair) {
             slowest = slowest.max(deliver(&self.mika, member, topic).await?);
             slowest = slowest.max(deliver(member, &self.mika, topic).await?);
         }

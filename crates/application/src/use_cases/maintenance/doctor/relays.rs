@@ -89,6 +89,12 @@ async fn connects(client: &dyn NodeReports) -> bool {
     false
 }
 
+/// The warning that a relay limits the node, if one does. It is a check of its own, because such a relay still works.
+pub(super) fn limit(node: &Node) -> Option<Outcome> {
+    let is_limited = node.status.discovery.relay.limited;
+    is_limited.then(|| Outcome::warn(Finding::RelayLimits).with_cause(Cause::RelayLimits))
+}
+
 /// Whether one of the configured Pkarr relays answers.
 pub(super) async fn pkarr_relay(Doctor { setup, probe }: &Doctor) -> Outcome {
     probe_relays(&**probe, RelayKind::Pkarr, &setup.pkarr_urls).await

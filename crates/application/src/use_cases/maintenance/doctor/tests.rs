@@ -205,6 +205,7 @@ impl RemoteNode for LonelyNode {
             key_store,
             ..
         } = &self.profile;
+        let is_limited = self.explained.topic.name.as_str() == "limited";
         Ok(match request {
             Request::Explain { .. } => json!(self.explained),
             Request::Peers { .. } => json!([]),
@@ -225,7 +226,8 @@ impl RemoteNode for LonelyNode {
                 "discovery": {
                     "dht": { "enabled": true, "bootstrapped": true, "table_nodes": 99 },
                     "mdns": { "enabled": true },
-                    "relay": { "enabled": true, "connected": false },
+                    // A test asks for a relay with a limit by the topic's name.
+                    "relay": { "enabled": true, "connected": is_limited, "limited": is_limited },
                 },
             }),
             Request::WebCheckPush => json!(crate::views::PushObservation::default()),
@@ -560,6 +562,19 @@ async fn a_running_node_answers_for_its_port_its_dht_and_its_topics() {
         assert_eq!(named(&found, name).detail, detail);
     }
     assert_eq!(cause(&found.conclusion), Some(Cause::Removed));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_relay_with_a_limit_works_and_is_named() {
+    let limited = |view: &mut ExplainView| view.topic.name = "limited".parse().expect("a name");
+    let client = lonely_node(limited, |_| false);
+    let found = doctor(machine(|_| {}))
+        .run_quietly(Some(Arc::new(client)))
+        .await;
+    let of_relay = found.checks.iter().filter(|it| it.name == CheckName::Relay);
+    let results: Vec<_> = of_relay.map(|it| it.result).collect();
+    assert_eq!(results, [CheckResult::Ok, CheckResult::Warn]);
+    assert_eq!(cause(&found.conclusion), Some(Cause::RelayLimits));
 }
 
 #[tokio::test(start_paused = true)]
