@@ -5,7 +5,10 @@ use std::time::Duration;
 use kukuri_harness::stats::{Check, Report};
 use serde_json::Value;
 
-use super::{LARGE_FILE_BYTES, Stage, VALUE_BYTES, VALUES, Work};
+use super::{
+    LARGE_FILE_BYTES, Stage, Work,
+    values::{VALUE_BYTES, VALUES},
+};
 use crate::{
     link::Line,
     net::{Net, Relay},

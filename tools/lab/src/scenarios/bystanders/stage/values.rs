@@ -13,8 +13,8 @@ use super::{Stage, spawn};
 use crate::scenarios::{find_limit, up, versions::private::admit};
 
 /// The values of a burst or a sync, 6 MB together.
-const VALUES: usize = 2_000;
-const VALUE_BYTES: usize = 3_000;
+pub(super) const VALUES: usize = 2_000;
+pub(super) const VALUE_BYTES: usize = 3_000;
 
 /// Values in a second of one writer, who writes four times what Oma's slow line carries.
 const STREAM_PER_SECOND: u32 = 40;
