@@ -129,6 +129,7 @@ mod tests {
                 lines: vec![message(2, "again")],
                 earlier_lines: vec![message(1, "hello")],
                 hold: None,
+                opens_by_mailbox: false,
             }),
             ..topic()
         };

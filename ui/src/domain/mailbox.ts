@@ -25,18 +25,3 @@ export function hasWrongClock(mailbox: MailboxView | undefined): boolean {
   const used = mailbox?.relays.filter(({ state }) => state !== "clearing") ?? [];
   return used.length > 0 && used.every(({ failure }) => failure?.error.kind === "clock_differs");
 }
-
-/**
- * Whether a talk has not opened, and can do so through the mailbox. Only the topics that
- * they share can tell whether the other uses a mailbox.
- */
-export function opensByMailbox(topic: TopicView, topics: readonly TopicView[]): boolean {
-  const { talk, standing, mailbox } = topic;
-  if (talk === undefined || talk.is_over || (talk.hold ?? "over_limit") !== "over_limit")
-    return false;
-  if (standing !== "waiting" && talk.has_come !== false) return false;
-  const isMissing = (other: TopicView) =>
-    other.talk === undefined &&
-    other.mailbox?.missing?.some(({ pubkey }) => pubkey === talk.with.pubkey) === true;
-  return isOn(mailbox) && pauseOf(mailbox) === null && !topics.some(isMissing);
-}

@@ -3925,6 +3925,11 @@ export type TalkView = {
    * no node is running.
    */
   hold?: Hold;
+  /**
+   * Whether it has not opened yet, and can do so through the mailbox while the two are never online together. Absent
+   * if not, and while no node is running.
+   */
+  opens_by_mailbox?: boolean;
 };
 
 /** Light or dark. */

@@ -251,6 +251,11 @@ pub struct TalkView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub hold: Option<Hold>,
+    /// Whether it has not opened yet, and can do so through the mailbox while the two are never online together. Absent
+    /// if not, and while no node is running.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub opens_by_mailbox: bool,
 }
 
 /// A private topic that was founded for the people of another one.

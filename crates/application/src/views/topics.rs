@@ -7,7 +7,7 @@ use std::fmt;
 use kukuri_domain::{EventId, TopicId, TopicName, TopicRef, shared_text::SharedText};
 use serde::{Deserialize, Serialize};
 
-use super::{AuthorView, TopicView};
+use super::{AuthorView, Standing, TalkView, TopicView};
 use crate::catalogue::causes::Cause;
 
 /// What a link to a public topic names.
@@ -59,6 +59,13 @@ impl TopicView {
             SharedText::Title => self.shared_title.as_deref(),
             SharedText::Description => self.description.as_deref(),
         }
+    }
+
+    /// The direct message, if it has not opened: this device waits to be let in, or the other person has not joined.
+    pub fn unopened_talk(&self) -> Option<&TalkView> {
+        let is_waiting = self.standing == Some(Standing::Waiting);
+        let talk = self.talk.as_ref();
+        talk.filter(|talk| !talk.is_over && (is_waiting || talk.has_come == Some(false)))
     }
 
     /// Its id and name.

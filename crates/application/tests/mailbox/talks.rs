@@ -2,7 +2,7 @@
 
 use kukuri_application::{
     client::mailbox::Needs,
-    views::{Hold, Loss, Standing, TalkView, TopicView},
+    views::{Hold, Loss, MailboxPause, Standing, TalkView, TopicView},
 };
 use kukuri_domain::{AuthorId, EventId, TopicRef};
 use rstest::rstest;
@@ -118,6 +118,59 @@ async fn an_answered_talk_has_its_dots_before_the_other_person_is_back() {
     assert_eq!(world.sit(&mut ken, marks).await, (false, 0, [true; 2]));
     world.sit(&mut oma, show).await;
     assert_eq!(world.sit(&mut oma, texts).await, ["hello", "hi", "lunch?"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn both_people_are_told_that_they_need_not_meet_until_their_talk_has_opened() {
+    let world = World::default();
+    let [mut ken, mut oma] = world.family_using(&[ONE]).await;
+    let opens = async |person: &Person| show(person).await.1.opens_by_mailbox;
+    let ask = async |ken: &Person| talk(ken, oma.author).await;
+    world.sit(&mut ken, ask).await;
+    assert!(world.sit(&mut ken, opens).await);
+    let accept = async |oma: &Person| talk(oma, ken.author).await;
+    world.sit(&mut oma, accept).await;
+    assert!(world.sit(&mut oma, opens).await);
+    for person in [&mut ken, &mut oma] {
+        assert!(world.sit(person, is_open).await);
+        assert!(!world.sit(person, opens).await);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_talk_needs_a_meeting_if_the_other_person_does_not_use_the_shared_mailbox() {
+    let world = World::default();
+    let mut all: [Person; 2] = world.family().await;
+    switch_on(&all[..1], &[ONE]).await;
+    let [ken, oma] = &mut all;
+    oma.stop().await;
+    talk(ken, oma.author).await;
+    settle().await;
+    let (topic, view) = show(ken).await;
+    let mailbox = topic.mailbox.expect("a mailbox");
+    assert!(mailbox.is_on());
+    assert_eq!((mailbox.pause, view.hold), (None, None));
+    assert!(!view.opens_by_mailbox);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_talk_needs_a_meeting_while_its_mailbox_is_paused() {
+    let world = World::default();
+    let [mut old, oma] = world.family_using(&[ONE]).await;
+    world.start(&mut old).await;
+    talk(&old, oma.author).await;
+    settle().await;
+    assert!(show(&old).await.1.opens_by_mailbox);
+    let backup = world.back_up(&old).await;
+    old.stop().await;
+
+    let ken = world.restore(backup, WIPED).await;
+    settle().await;
+    let (topic, view) = show(&ken).await;
+    assert!(topic.unopened_talk().is_some());
+    let pause = topic.mailbox.expect("a mailbox").pause;
+    assert_eq!((pause, view.hold), (Some(MailboxPause::Restored), None));
+    assert!(!view.opens_by_mailbox);
 }
 
 /// What Oma does after she has answered, and before Ken has let her in.

@@ -423,7 +423,7 @@ impl<'a> Sending<'a> {
         };
         if let Some(hold) = talk.hold {
             console.remark(&render::hold(hold));
-        } else if mailbox::unopened_talk(&view).is_some() {
+        } else if view.unopened_talk().is_some() {
             console.remark(&say!(
                 "until the direct message opens, your messages go sealed through a private topic that you share",
                 "ダイレクトメッセージが始まるまで、書いた内容は暗号化され、共通の非公開トピックを経由して送られます"

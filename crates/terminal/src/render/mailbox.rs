@@ -13,15 +13,12 @@ use kukuri_application::{
     catalogue::findings::{explain_pause, remedy_for_copy},
     ports::RelayError,
     views::{
-        Hold, MailboxChangeView, MailboxProposal, MailboxRelay, MailboxRelayState, MailboxView,
+        MailboxChangeView, MailboxProposal, MailboxRelay, MailboxRelayState, MailboxView,
         TopicView, UnfitRelay,
     },
 };
 use kukuri_domain::{UnixMs, limits::PARCEL_EVENTS_BYTES_MAX, mailbox::RelayUrl};
-use kukuri_node::{
-    client::mailbox::{in_use, unopened_talk},
-    size::limit_text,
-};
+use kukuri_node::{client::mailbox::in_use, size::limit_text};
 
 use super::{
     counted,
@@ -361,9 +358,7 @@ pub fn unsent(topic: &TopicView) -> Option<String> {
 
 /// Explains that a direct message can open through the mailbox.
 pub fn opens_by_mailbox(topic: &TopicView) -> Option<String> {
-    let talk = in_use(topic)
-        .and(unopened_talk(topic))
-        .filter(|talk| talk.hold.is_none_or(|it| it == Hold::OverLimit))?;
+    let talk = topic.talk.as_ref().filter(|talk| talk.opens_by_mailbox)?;
     Some(say!(
         "If {who} uses the mailbox too, you need not be online together to start.",
         "{who} さんもメールボックスを使っていれば、同時にオンラインにならなくても始められます。",

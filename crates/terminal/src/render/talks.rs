@@ -451,6 +451,7 @@ mod tests {
                 lines: Vec::new(),
                 earlier_lines: Vec::new(),
                 hold: None,
+                opens_by_mailbox: false,
             }),
             ..topic()
         };
@@ -476,6 +477,7 @@ mod tests {
                 lines: Vec::new(),
                 earlier_lines: Vec::new(),
                 hold: None,
+                opens_by_mailbox: false,
             }),
             ..topic()
         };

@@ -243,19 +243,23 @@ it("a post gains and loses its dot, and no hint contradicts it", async () => {
   expect(document.querySelector(".timeline .reach-dot")).toBeNull();
 });
 
-it("both people of a talk that has not opened are told that they need not meet", async () => {
+it("both people of a talk are told that they need not meet, if the node says so", async () => {
   const { mock } = await openWith(ON, KEN_TALK);
   const { ken } = familyOf(mock.world);
   const sentence = () => screen.queryByText(/You and .Ken. need not be online together to start/);
-  expect(sentence()).toBeNull();
   const talk = { with: ken, has_come: false, is_over: false, words: null };
   changeTopic(mock, KEN_TALK, { talk });
+  expect(sentence()).toBeNull();
+  changeTopic(mock, KEN_TALK, { talk: { ...talk, opens_by_mailbox: true } });
   expect(sentence()).not.toBeNull();
-  changeTopic(mock, KEN_TALK, { standing: "waiting", talk: { ...talk, has_come: null } });
-  expect(sentence()).toHaveTextContent("You can write now");
 
-  // Ken has said no, so they will have to meet each time.
-  changeTopic(mock, FAMILY, { mailbox: { ...ON, missing: [ken] } });
+  const accepted = { ...talk, has_come: null };
+  changeTopic(mock, KEN_TALK, {
+    standing: "waiting",
+    talk: { ...accepted, opens_by_mailbox: true },
+  });
+  expect(sentence()).toHaveTextContent("You can write now");
+  changeTopic(mock, KEN_TALK, { talk: accepted });
   expect(sentence()).toBeNull();
   screen.getByText(/direct message starts when you and/);
 });

@@ -4,12 +4,10 @@ import { Button } from "../../components/Button";
 import { Composer } from "../../components/Composer";
 import { useRead } from "../../components/useRead";
 import { firstMessagesOf, withPosts } from "../../domain/first-messages";
-import { opensByMailbox } from "../../domain/mailbox";
 import { isolated, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { TalkView, TopicView } from "../../ipc/bindings";
-import { useTopics } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
 import { FirstMessages } from "./FirstMessages";
 import { HoldNotice } from "./HoldNotice";
@@ -29,7 +27,7 @@ export function EarlyTalk({ topic, talk }: { topic: TopicView; talk: TalkView })
   const { id } = topic;
   const { value, reload } = useRead(readNewest, [id], [topic]);
   const name = isolated(titleOf(topic));
-  const needsNoMeeting = useTopics(({ topics }) => opensByMailbox(topic, topics));
+  const needsNoMeeting = talk.opens_by_mailbox === true;
   const isLost = talk.has_lost_device === true;
   const messages = [...(talk.earlier_lines ?? []), ...firstMessagesOf(topic)];
   const discard = () => {

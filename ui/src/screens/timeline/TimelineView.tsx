@@ -9,7 +9,6 @@ import { changesOf, type Change } from "../../domain/changes";
 import { leavesFilesBehind, readersOf, unansweredIn } from "../../domain/delivery";
 import { filesOf } from "../../domain/files";
 import { isMember } from "../../domain/groups";
-import { opensByMailbox } from "../../domain/mailbox";
 import { isEarlier, isOwnPost, successorOf } from "../../domain/moves";
 import { isNotes, isolated, titleOf } from "../../domain/names";
 import { isDatedAhead, newestOf, unreadAfterMark } from "../../domain/unread";
@@ -85,7 +84,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
   const movedTo = useTopics(({ topics }) => successorOf(topics, id)?.id);
   const missingSince = topic.replaces?.missing_since;
   const hasComposer = isIn && movedTo === undefined && topic.replaced === undefined;
-  const needsNoMeeting = useTopics(({ topics }) => opensByMailbox(topic, topics));
+  const needsNoMeeting = topic.talk?.opens_by_mailbox === true;
   const isTalk = topic.talk !== undefined;
   const title = titleOf(topic);
   const log = isTalk ? undefined : roster?.log;

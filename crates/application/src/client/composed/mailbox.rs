@@ -18,7 +18,7 @@ use tokio::time::{Instant, timeout};
 
 use crate::{
     client::Client,
-    views::{MailboxRelayState, MailboxView, Reach, Standing, TalkView, TopicView},
+    views::{MailboxRelayState, MailboxView, Reach, TopicView},
 };
 
 /// How long a command waits for a mailbox. The node uploads nothing until it has read every relay, and it waits 15
@@ -72,7 +72,7 @@ impl Client {
     ) -> Deposit {
         let topic = TopicRef::from(&view.named());
         let may_be_enough = !needs.has_files && !needs.requires_receipt;
-        if let Some(talk) = unopened_talk(view) {
+        if let Some(talk) = view.unopened_talk() {
             let mut deposit = flush_shared(self, talk.with.pubkey, within).await;
             // If the talk has a `hold`, some of its messages stay on this device, for example because a thief could
             // decrypt them. They are then in no mailbox. If the user has left the topic meanwhile, `talk` is `None`.
@@ -111,14 +111,6 @@ pub fn in_use(topic: &TopicView) -> Option<&MailboxView> {
 pub async fn find(client: &Client, topic: impl Into<TopicRef>) -> Option<MailboxView> {
     let mailbox = client.readable_topic(topic).await.ok()?.mailbox?;
     (!mailbox.relays.is_empty()).then_some(*mailbox)
-}
-
-/// Returns the topic's talk if it is unopened: this device waits to be let in, or the other person has not joined.
-pub fn unopened_talk(topic: &TopicView) -> Option<&TalkView> {
-    let is_unopened = |talk: &&TalkView| {
-        !talk.is_over && (topic.standing == Some(Standing::Waiting) || talk.has_come == Some(false))
-    };
-    topic.talk.as_ref().filter(is_unopened)
 }
 
 /// Returns how long a command waits for the mailbox, given how long it waits for a member.

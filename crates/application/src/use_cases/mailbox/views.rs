@@ -11,12 +11,15 @@ use kukuri_protocol::mailbox::Status;
 use super::warnings::Warnings;
 use crate::{
     Failure,
-    engine::Roster,
+    engine::{Roster, talks::all_talks},
     use_cases::{
         context::Stored,
         mailbox::record::{CHOICES, Choices, OUTCOMES, Proposal, find_proposal},
     },
-    views::{MailboxFailure, MailboxProposal, MailboxRelay, MailboxRelayState, MailboxView},
+    views::{
+        Hold, MailboxFailure, MailboxProposal, MailboxRelay, MailboxRelayState, MailboxView,
+        TopicView,
+    },
 };
 
 impl Stored {
@@ -40,6 +43,33 @@ impl Stored {
 
     pub(crate) async fn load_mailbox(&self, topic: TopicId) -> Result<MailboxView, Failure> {
         self.build_mailbox(&self.load_choices().await?, topic).await
+    }
+
+    /// Whether `topic` is a direct message that has not opened, and can do so without a meeting.
+    ///
+    /// Its own mailbox must take messages, and nothing but their number or size may hold them back. The other person
+    /// must also use the mailboxes of the topics that the two share, because the request travels through those.
+    pub(crate) async fn opens_by_mailbox(&self, topic: &TopicView) -> Result<bool, Failure> {
+        let Some((talk, mailboxes)) = topic.unopened_talk().zip(self.mailboxes.as_ref()) else {
+            return Ok(false);
+        };
+        let mailbox = topic.mailbox.as_deref();
+        let is_working = mailbox.is_some_and(|it| it.is_on() && it.pause.is_none());
+        if !is_working || talk.hold.is_some_and(|hold| hold != Hold::OverLimit) {
+            return Ok(false);
+        }
+        let talks = all_talks(self.store.as_ref()).await?;
+        let choices = self.load_choices().await?;
+        for choice in choices.all() {
+            if talks.iter().all(|it| it.topic != choice.id())
+                && let Some(status) = mailboxes.status(choice.id()).await
+                && let Some(missing) = status.evidence.missing
+                && missing.contains(&talk.with.pubkey)
+            {
+                return Ok(false);
+            }
+        }
+        Ok(true)
     }
 
     pub(super) async fn load_choices(&self) -> Result<Choices, Failure> {

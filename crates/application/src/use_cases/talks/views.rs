@@ -94,6 +94,7 @@ impl Stored {
                     lines: self.list_first_messages(&messages, talk).await?,
                     earlier_lines,
                     hold: None,
+                    opens_by_mailbox: false,
                 };
                 let earlier = self.list_earlier_talks(talk, &talks).await?;
                 details.insert(topic.id, (view, earlier));

@@ -193,7 +193,13 @@ impl Stored {
                 notify: Some(choices.level(topic.id, topic.visibility)),
                 is_marked_unread: choices.is_marked_unread(topic.id),
             };
-            views.push(TopicView::new(topic, details));
+            let mut view = TopicView::new(topic, details);
+            if self.opens_by_mailbox(&view).await?
+                && let Some(talk) = &mut view.talk
+            {
+                talk.opens_by_mailbox = true;
+            }
+            views.push(view);
         }
         Ok(views)
     }

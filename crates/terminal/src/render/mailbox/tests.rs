@@ -210,8 +210,8 @@ fn one_working_server_is_enough_for_a_running_node() {
 }
 
 #[test]
-fn only_a_talk_with_a_mailbox_that_has_not_opened_is_said_to_need_no_meeting() {
-    let said = |mailbox: &MailboxView, standing| {
+fn a_talk_is_said_to_need_no_meeting_only_if_the_node_says_so() {
+    let said = |opens| {
         let talk = TalkView {
             with: person("jun"),
             has_come: None,
@@ -222,20 +222,19 @@ fn only_a_talk_with_a_mailbox_that_has_not_opened_is_said_to_need_no_meeting() {
             lines: Vec::new(),
             earlier_lines: Vec::new(),
             hold: None,
+            opens_by_mailbox: opens,
         };
         opens_by_mailbox(&TopicView {
-            standing: Some(standing),
+            standing: Some(Standing::Waiting),
             talk: Some(talk),
-            ..family(mailbox)
+            ..family(&on(vec![ready("one.example")]))
         })
     };
-    let mailbox = on(vec![ready("one.example")]);
     assert_eq!(
-        said(&mailbox, Standing::Waiting).as_deref(),
+        said(true).as_deref(),
         Some("If jun uses the mailbox too, you need not be online together to start.")
     );
-    assert_eq!(said(&mailbox, Standing::In), None);
-    assert_eq!(said(&MailboxView::default(), Standing::Waiting), None);
+    assert_eq!(said(false), None);
 }
 
 #[test]
