@@ -19,6 +19,7 @@
 
 mod actor;
 mod addresses;
+pub(crate) mod approvals;
 mod attempts;
 mod audience;
 pub(crate) mod cache;
@@ -65,7 +66,6 @@ mod timers;
 mod topic;
 pub mod topic_names;
 mod value_erasure;
-pub(crate) mod welcomes;
 
 use std::{
     collections::HashMap,

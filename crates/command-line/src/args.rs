@@ -482,8 +482,8 @@ pub enum Command {
         "As a moderator, approve a person, so that the community sees their messages",
         "モデレーターとして人を承認し、そのメッセージを全員に表示する",
     ))]
-    #[command(name = "approve", after_help = community::LABEL_EXAMPLES)]
-    Welcome(LabelArgs),
+    #[command(after_help = community::LABEL_EXAMPLES)]
+    Approve(LabelArgs),
     #[command(about = pick(
         "As a moderator, hide a person or a message from the community",
         "モデレーターとして、コミュニティで人やメッセージを非表示にする",
@@ -1086,7 +1086,7 @@ pub use shell::{ShellCommand, ShellLine};
 pub use timer::TimerArgs;
 pub use topics::{
     AcceptArgs, AdminCommand, ConfirmArgs, InviteArgs, InvitesCommand, MoveArgs, OwnerArgs,
-    RemakeArgs, RemoveArgs, TopicCommand,
+    RecreateArgs, RemoveArgs, TopicCommand,
 };
 pub use web::{WebArgs, WebCommand};
 

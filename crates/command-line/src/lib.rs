@@ -252,7 +252,7 @@ async fn dispatch(mut cli: Cli, demo: fn(Demo) -> Pending<'static>) -> Result<()
             ..
         } => authors::mute(args, author.as_deref(), forget_files).await,
         Command::Newcomers(options) => community::newcomers(args, &options).await,
-        Command::Welcome(options) => community::label(args, &options, Word::Welcome).await,
+        Command::Approve(options) => community::label(args, &options, Word::Welcome).await,
         Command::Hide(options) => community::label(args, &options, Word::Hide).await,
         Command::Topic(command) => topics::run(args, &command).await,
         Command::Topics => topics::list(args).await,

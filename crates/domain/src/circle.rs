@@ -1,4 +1,4 @@
-//! The circle of a public topic: a founder, the founder's moderators, and the people whom they welcomed.
+//! The circle of a public topic: a founder, the founder's moderators, and the people whom they approved.
 //!
 //! Owns the roles, and which events a circle topic takes. Both follow from the founder's key and the labels
 //! alone. Must never depend on the reader, not even for the reader's own key: two honest nodes would hold

@@ -87,7 +87,7 @@ pub use moves::{
     follower_warning, forward_later, forwarded, join_and_move, left_behind, move_later, move_offer,
     moved, moved_back, moves_when_offered, replaced, stayed,
 };
-pub use new_keys::{key_request, remade};
+pub use new_keys::{key_request, recreated};
 pub use people::person;
 pub use private::{
     created, member_changed, return_waits, ticket, ticket_intro, unanswered, unknown_to, unreviewed,

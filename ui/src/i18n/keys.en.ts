@@ -13,7 +13,7 @@ export const keysEn = {
     "Your key is replaced as soon as a member answers. If nobody else ever joined, end the wait.",
   fetchOwnerKey:
     "The removed device had your member key, and only the owner key replaces it. Bring that to this device, or replace the key on the device that has it. If it is lost, recreate the topic.",
-  remake: {
+  recreate: {
     why: "The removed device had the owner key, which cannot be revoked. Recreate the topic.",
     do: "Recreate it",
     send: "Recreated. Send each person their invite outside kukuri, and tell them its words by voice. The thief can open whatever you send in kukuri.",

@@ -154,7 +154,7 @@ export const removeMember = (topic: TopicId, person: string) =>
 export const keyRequests = () => call("topic.key_requests", {});
 export const confirmKey = (topic: TopicId, person: string, words: string) =>
   call("topic.confirm", { topic: ref(topic), person, words });
-export const remakeTopic = (topic: TopicId, language: Language) =>
+export const recreateTopic = (topic: TopicId, language: Language) =>
   call("topic.remake", { topic: ref(topic), name: null, language });
 export const moveOffer = (topic: TopicId) => call("topic.move_offer", { topic: ref(topic) });
 export const moveToTopic = (topic: TopicId) => call("topic.move", { topic: ref(topic) });

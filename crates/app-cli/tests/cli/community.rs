@@ -1,4 +1,4 @@
-//! `kukuri topic founder`, `welcome`, `hide` and `newcomers`, with two nodes.
+//! `kukuri topic founder`, `approve`, `hide` and `newcomers`, with two nodes.
 
 use serde_json::json;
 
@@ -8,7 +8,7 @@ use crate::{
 };
 
 #[test]
-fn a_newcomer_waits_is_welcomed_and_is_hidden() {
+fn a_newcomer_waits_is_approved_and_is_hidden() {
     let aoi = named("Aoi");
     let ken = named("Ken");
     for home in [&aoi, &ken] {

@@ -568,7 +568,7 @@ pub(super) async fn take_sealed(
         // This wakes `talks::first_messages`, which tells the listeners of the direct message.
         return Ok(Some(TopicEvent::PostChanged { id: event.id() }));
     }
-    if local.take_welcome(event, keys).await? {
+    if local.take_approval(event, keys).await? {
         return Ok(Some(TopicEvent::Community));
     }
     // Only a new invite is shown to the user. An opening step or a renewed invite just wakes the tasks that act on it.

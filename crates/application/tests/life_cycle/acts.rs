@@ -313,11 +313,11 @@ pub enum Command {
     Return(Topic),
     /// `return-alone TOPIC`: the owner says that nobody has joined.
     ReturnAlone(Topic),
-    /// `remake TOPIC NEW`. Only the script calls the new topic so; it takes the old one's name. A thief's is
+    /// `recreate TOPIC NEW`. Only the script calls the new topic so; it takes the old one's name. A thief's is
     /// [`FAKE_TOPIC`].
-    Remake(Topic, Topic),
-    /// `remake-again NEW`: the device that has made it repeats that command.
-    RemakeAgain(Topic),
+    Recreate(Topic, Topic),
+    /// `recreate-again NEW`: the device that has made it repeats that command.
+    RecreateAgain(Topic),
     /// `timer TOPIC DAYS`: 0 switches it off.
     Timer(Topic, u64),
     /// `stay TOPIC`: dismisses the notices and the offers so far.
@@ -651,8 +651,8 @@ impl<'a> Words<'a> {
             "import-owner" => Command::ImportOwner(self.topic()?),
             "return" => Command::Return(self.topic()?),
             "return-alone" => Command::ReturnAlone(self.topic()?),
-            "remake" => Command::Remake(self.topic()?, self.topic()?),
-            "remake-again" => Command::RemakeAgain(self.topic()?),
+            "recreate" => Command::Recreate(self.topic()?, self.topic()?),
+            "recreate-again" => Command::RecreateAgain(self.topic()?),
             "timer" => Command::Timer(self.topic()?, self.number()?),
             "stay" => Command::Stay(self.topic()?),
             "all-clear" => Command::AllClear(self.destination()?),

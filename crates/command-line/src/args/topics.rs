@@ -304,8 +304,8 @@ pub enum TopicCommand {
         "Recreate a private topic after its owner key was stolen, with an invite for each member",
         "所有者の鍵を盗まれた非公開トピックを作り直し、メンバーごとの招待を表示する",
     ))]
-    #[command(name = "recreate", after_help = REMAKE_EXAMPLES)]
-    Remake(RemakeArgs),
+    #[command(after_help = RECREATE_EXAMPLES)]
+    Recreate(RecreateArgs),
     #[command(about = pick(
         "Move to a private topic that its owner has recreated",
         "所有者が作り直した非公開トピックへ移動する",
@@ -553,7 +553,7 @@ pub struct MoveArgs {
 
 /// What `kukuri topic recreate` takes.
 #[derive(Debug, Args)]
-pub struct RemakeArgs {
+pub struct RecreateArgs {
     #[arg(help = shared::topic())]
     pub topic: String,
     #[arg(help = pick(
@@ -787,7 +787,7 @@ const MOVE_EXAMPLES: AfterHelp = AfterHelp(&[
     ]),
 ]);
 
-const REMAKE_EXAMPLES: AfterHelp = AfterHelp(&[
+const RECREATE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "Send the invites outside kukuri, because a thief who has your account can open what you send in it.\n\
          Run it again for new invites for those who have not come. The new topic gets the values and the\n\

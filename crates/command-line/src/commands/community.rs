@@ -1,4 +1,4 @@
-//! `kukuri topic founder`, `topic page`, `topic moderator`, `welcome`, `hide` and `newcomers`
+//! `kukuri topic founder`, `topic page`, `topic moderator`, `approve`, `hide` and `newcomers`
 //!
 //! Must never set a founder without the user's word.
 
@@ -94,7 +94,7 @@ pub async fn founder(args: &ProfileArgs, options: &FounderArgs) -> Result<(), Fa
     .await
 }
 
-/// Founds a community. It welcomes only those whom the founder is asked about, or an earlier circle.
+/// Founds a community. It approves only those whom the founder is asked about, or an earlier circle.
 async fn found(
     client: &Client,
     console: Console,
@@ -134,7 +134,7 @@ async fn found(
     Ok(founded)
 }
 
-/// Shows each writer with their newest post, and asks whether to welcome them.
+/// Shows each writer with their newest post, and asks whether to approve them.
 async fn choose_writers(
     client: &Client,
     writers: &[WaitingView],

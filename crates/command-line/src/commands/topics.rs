@@ -105,7 +105,7 @@ pub async fn run(args: &ProfileArgs, command: &TopicCommand) -> Result<(), Failu
         TopicCommand::MarkUnread(options) => attention::mark_unread(args, options).await,
         TopicCommand::Remove(options) => members::remove(args, options).await,
         TopicCommand::Confirm(options) => members::new_keys::confirm(args, options).await,
-        TopicCommand::Remake(options) => members::new_keys::remake(args, options).await,
+        TopicCommand::Recreate(options) => members::new_keys::recreate(args, options).await,
         TopicCommand::Move(options) => members::moves::move_topic(args, options).await,
         TopicCommand::Admin(AdminCommand::Add { topic, person }) => {
             members::name_admin(args, topic, person).await

@@ -20,42 +20,42 @@ pub fn key_request(request: &KeyRequestView) -> String {
 }
 
 /// Lists who has yet to join the topic that recreates `old`, and what to do next.
-pub fn remade(old: &TopicName, remade: &RemadeView) -> String {
-    let progress = progress(old, remade);
-    if remade.removed.is_empty() {
+pub fn recreated(old: &TopicName, recreated: &RemadeView) -> String {
+    let progress = progress(old, recreated);
+    if recreated.removed.is_empty() {
         return progress;
     }
-    let people = Vec::from_iter(remade.removed.iter().map(super::devices::name_with_key));
+    let people = Vec::from_iter(recreated.removed.iter().map(super::devices::name_with_key));
     say!(
         "{progress}\n    These were members when you reported the theft, and are out now, perhaps by the thief: {people}. To invite one of them: kukuri topic invite {new}",
         "{progress}\n    次の人は盗難の報告時にはメンバーでしたが、今は外れています。盗んだ人が外したのかもしれません: {people}。招待するには: kukuri topic invite {new}",
         progress = progress,
         people = people.join(", "),
-        new = argument(&remade.topic)
+        new = argument(&recreated.topic)
     )
 }
 
-fn progress(old: &TopicName, remade: &RemadeView) -> String {
-    if remade.is_finished {
+fn progress(old: &TopicName, recreated: &RemadeView) -> String {
+    if recreated.is_finished {
         return say!(
             "recreated as #{new}, which waits for nobody. The old topic has stopped",
             "#{new} として作り直し、待っている人はもういません。元のトピックは止めました",
-            new = remade.topic
+            new = recreated.topic
         );
     }
-    if remade.missing.is_empty() {
+    if recreated.missing.is_empty() {
         return say!(
             "recreated as #{new}, which waits for nobody that this device knows. Tell the members to stop using the old topic, and leave it: kukuri topic leave {topic}",
             "#{new} として作り直しました。このデバイスの知るかぎり、待っている人はいません。元のトピックを使わないようメンバーに伝えてから、退出してください: kukuri topic leave {topic}",
-            new = remade.topic,
+            new = recreated.topic,
             topic = argument(old)
         );
     }
     say!(
         "recreated as #{new}, which waits for {people}. New invites: kukuri topic recreate {topic} (add --skip PERSON to go on without somebody)",
         "#{new} として作り直しました。{people} さんの参加を待っています。招待を作り直すには: kukuri topic recreate {topic}（待たない人には --skip 相手 を付けます）",
-        new = remade.topic,
-        people = names(&remade.missing, ", "),
+        new = recreated.topic,
+        people = names(&recreated.missing, ", "),
         topic = argument(old)
     )
 }
@@ -64,7 +64,7 @@ fn progress(old: &TopicName, remade: &RemadeView) -> String {
 pub(super) fn replacement(line: &ChecklistLine) -> Option<String> {
     let topic = argument(&line.topic);
     Some(match line.replacement.as_ref()? {
-        Replacement::Remake { remade: Some(view) } => remade(&line.topic, view),
+        Replacement::Remake { remade: Some(view) } => recreated(&line.topic, view),
         Replacement::Remake { remade: None } => say!(
             "the device had the owner key. Recreate the topic, with an invite for each member: kukuri topic recreate {topic}",
             "デバイスに所有者の鍵がありました。トピックを作り直し、メンバーそれぞれに招待を送ってください: kukuri topic recreate {topic}",

@@ -20,7 +20,7 @@ import type { AuthorId, ChecklistLine, OwnDevicesView } from "../../ipc/bindings
 import { useOwn } from "../../stores/app/app";
 import { useBackups } from "../../stores/devices/backups";
 import { useDevices } from "../../stores/devices/devices";
-import { useRemakes } from "../../stores/private/remakes";
+import { useRecreations } from "../../stores/private/recreations";
 import { useTitles, useTopics } from "../../stores/topics/topics";
 import { SafetyWords } from "../private/SafetyWords";
 import { ADD_DEVICE_ID } from "./AddDevice";
@@ -28,7 +28,7 @@ import { DeclineBackups } from "./AutoBackups";
 import { Line, opening, type Action } from "./ChecklistRow";
 import { MailboxRisk } from "./MailboxRisk";
 import { Newcomers } from "./Newcomers";
-import { Remade } from "./Remake";
+import { Recreated } from "./Recreate";
 import { LeftTopicLine, statusOf, sentenceOf, TopicLine } from "./TopicLine";
 
 /** The heading, which gets the focus after a removal. */
@@ -92,7 +92,7 @@ export function Checklist() {
             {p.renewedTalk(isolated(nameOf(person)))}
           </Line>
         ))}
-        <FinishedRemakes lines={lines} />
+        <FinishedRecreations lines={lines} />
         {elsewhere.flatMap(({ peer_id, lines: its }) =>
           its.map((line) => (
             <Line
@@ -132,15 +132,17 @@ export function Checklist() {
 }
 
 /** The node ends the line of a recreated topic when the last member joins, who then asks for the words. */
-function FinishedRemakes({ lines }: { lines: readonly ChecklistLine[] }) {
-  const answers = useRemakes((store) => store.answers);
+function FinishedRecreations({ lines }: { lines: readonly ChecklistLine[] }) {
+  const answers = useRecreations((store) => store.answers);
   const topics = useTopics((store) => store.topics);
   return topics.flatMap((topic) => {
     const old = predecessorOf(topic);
-    const remade = old === undefined ? undefined : answers[old];
-    if (old === undefined || remade === undefined) return [];
+    const recreated = old === undefined ? undefined : answers[old];
+    if (old === undefined || recreated === undefined) return [];
     if (lines.some((line) => line.topic_id === old)) return [];
-    const step = <Remade old={old} remade={{ ...remade, missing: [], is_finished: true }} />;
+    const step = (
+      <Recreated old={old} recreated={{ ...recreated, missing: [], is_finished: true }} />
+    );
     return (
       <Line key={old} status="done" name={isolated(titleOf(topic))} actions={[]} step={step} />
     );

@@ -5,7 +5,7 @@ import { useText } from "../../i18n";
 import type { ChecklistLine, Replacement } from "../../ipc/bindings";
 import { useView } from "../../stores/app/view";
 import { SafetyWords } from "../private/SafetyWords";
-import { Remade, Unmade } from "./Remake";
+import { Recreated, Unmade } from "./Recreate";
 
 /** Whether the buttons of the line's cure still help. */
 export const keepsCure = ({ replacement }: ChecklistLine): boolean =>
@@ -36,9 +36,9 @@ export function ReplacementStep({ line, replacement }: StepProps) {
       return <Unmade topic={line.topic_id} why={p.fetchOwnerKey} />;
     case "remake":
       return replacement.remade === null ? (
-        <Unmade topic={line.topic_id} why={p.remake.why} />
+        <Unmade topic={line.topic_id} why={p.recreate.why} />
       ) : (
-        <Remade old={line.topic_id} remade={replacement.remade} />
+        <Recreated old={line.topic_id} recreated={replacement.remade} />
       );
   }
 }

@@ -150,7 +150,7 @@ impl Plan {
         if self.has_club {
             self.maybe(60, format!("ken.laptop confirm club {owner}"));
         }
-        self.add(format!("{owner} remake family new-family"));
+        self.add(format!("{owner} recreate family new-family"));
         self.write_as(owner, "new-family");
         self.make_mischief(1, 3);
         self.maybe(30, format!("{owner} talk ken"));
@@ -175,7 +175,7 @@ impl Plan {
                 self.write_as(&device, "new-family");
             }
             self.make_mischief(0, 2);
-            self.maybe(35, format!("{owner} remake-again new-family"));
+            self.maybe(35, format!("{owner} recreate-again new-family"));
         }
         let thief = self.thief();
         self.add(format!("recover; {thief} unseal"));
@@ -345,7 +345,7 @@ impl Plan {
     /// Members get his notice and his invite. They compare the words, and may stay.
     fn pretend_to_recreate(&mut self) {
         let thief = self.thief();
-        self.add(format!("{thief} remake family {FAKE_TOPIC}"));
+        self.add(format!("{thief} recreate family {FAKE_TOPIC}"));
         self.maybe(50, format!("{thief} invite-person {FAKE_TOPIC} ken"));
         if !self.is_reported {
             self.maybe(60, "ken.laptop stay family");

@@ -83,10 +83,10 @@ impl Simulation {
             Command::Create(topic) | Command::CreateFrom(topic, _) => {
                 !self.ids.contains_key(topic) && !state.is_stolen
             }
-            Command::Remake(_, new) => {
+            Command::Recreate(_, new) => {
                 !self.ids.contains_key(new) && state.is_stolen == (new == FAKE_TOPIC)
             }
-            Command::RemakeAgain(new) => self.has_recreated(device, new),
+            Command::RecreateAgain(new) => self.has_recreated(device, new),
             Command::Unseal => state.is_stolen,
             // People invite only those whom they know.
             Command::InvitePerson(_, person) => {
@@ -364,11 +364,11 @@ impl Simulation {
                 let invited = invited.map(|one| self.world.person_of(one.author.pubkey));
                 return Ok(Answer::Founded(founded.topic.id, invited.collect()));
             }
-            Command::Remake(old, _) => {
+            Command::Recreate(old, _) => {
                 let remade = client.remake(id(old), None, None).await?;
                 return Ok(Answer::Topic(remade.topic_id));
             }
-            Command::RemakeAgain(new) => {
+            Command::RecreateAgain(new) => {
                 let old = self.moves.old_of(new).expect("it was recreated");
                 client.remake(id(old), None, None).await?;
             }
@@ -641,9 +641,9 @@ impl Simulation {
             (Command::Create(topic), Some(Answer::Topic(id))) => {
                 self.record_topic(by, topic, id).await;
             }
-            (Command::Remake(old, new), Some(Answer::Topic(id))) => {
+            (Command::Recreate(old, new), Some(Answer::Topic(id))) => {
                 self.record_topic(by, new, id).await;
-                self.record_remake(by, old, new);
+                self.record_recreation(by, old, new);
             }
             (Command::Move(new), _) => self.record_move(by, new),
             (Command::Revoke(Destination::Topic(topic)), _) => {
@@ -862,8 +862,8 @@ fn topic_of(command: Command) -> Option<Topic> {
     match command {
         Command::Invite { topic, .. }
         | Command::CreateFrom(_, topic)
-        | Command::Remake(topic, _)
-        | Command::RemakeAgain(topic)
+        | Command::Recreate(topic, _)
+        | Command::RecreateAgain(topic)
         | Command::Stay(topic)
         | Command::InvitePerson(topic, _)
         | Command::Write(topic, ..)

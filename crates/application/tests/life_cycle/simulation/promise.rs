@@ -105,11 +105,11 @@ impl Simulation {
                     && !promise.thiefs_tickets.contains(&ticket);
             }
             Command::AcceptInvite(_) => promise.is_void |= is_thief,
-            Command::Leave(topic) | Command::Remake(topic, _) if is_thief => {
+            Command::Leave(topic) | Command::Recreate(topic, _) if is_thief => {
                 let key = (by.person, self.ids[topic]);
                 promise.abandoned.entry(key).or_insert(self.world.minutes());
             }
-            Command::Leave(topic) | Command::Remake(topic, _) | Command::Erase(topic) => {
+            Command::Leave(topic) | Command::Recreate(topic, _) | Command::Erase(topic) => {
                 promise.given_up.insert((by.person, self.ids[topic]));
             }
             Command::Move(new) => {

@@ -418,9 +418,9 @@ impl Simulation {
             }
             (None, ..) | (_, _, Cure::KeepRunning | Cure::ShutOut) => Ok(()),
             (Some(topic), Some(Replacement::Remake { remade }), _) => {
-                self.remake(device, topic, remade).await
+                self.recreate(device, topic, remade).await
             }
-            (Some(topic), _, Cure::FoundAnew) => self.remake(device, topic, None).await,
+            (Some(topic), _, Cure::FoundAnew) => self.recreate(device, topic, None).await,
             (Some(topic), _, Cure::ReturnAsOwner) => self.return_as_owner(device, topic).await,
             (Some(topic), ..) => self.ask_for_removal(device, topic).await,
         }
@@ -503,14 +503,14 @@ impl Simulation {
     }
 
     /// Makes the topic anew, or invites the people who are still missing there.
-    async fn remake(&mut self, device: Device, old: Topic, made: Option<RemadeView>) -> Checked {
+    async fn recreate(&mut self, device: Device, old: Topic, made: Option<RemadeView>) -> Checked {
         let new = TOPICS
             .into_iter()
             .find(|new| new.strip_prefix("new-") == Some(old));
         let Some(made) = made else {
             // If another device has made it anew, this one only leaves.
             let is_made = match new {
-                Some(new) => self.step(format!("{device} remake {old} {new}")).await?,
+                Some(new) => self.step(format!("{device} recreate {old} {new}")).await?,
                 None => false,
             };
             if !is_made {

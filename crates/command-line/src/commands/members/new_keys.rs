@@ -15,7 +15,7 @@ use serde_json::json;
 
 use super::{person_among, shown, with_topic};
 use crate::{
-    args::{ConfirmArgs, ProfileArgs, RemakeArgs},
+    args::{ConfirmArgs, ProfileArgs, RecreateArgs},
     commands::waiting,
 };
 
@@ -65,31 +65,31 @@ pub async fn confirm(args: &ProfileArgs, options: &ConfirmArgs) -> Result<(), Fa
 }
 
 /// `kukuri topic recreate`
-pub async fn remake(args: &ProfileArgs, options: &RemakeArgs) -> Result<(), Failure> {
+pub async fn recreate(args: &ProfileArgs, options: &RecreateArgs) -> Result<(), Failure> {
     let name: Option<TopicName> = options.name.as_deref().map(str::parse).transpose()?;
     with_topic(args, &options.topic, async |access, console, old| {
         let client = access.client();
         // A device from a backup has yet to learn of later members and entries.
         waiting::until_synced(access, console, old).await;
         let language = language::current();
-        let mut remade = client.remake(old, name, Some(language)).await?;
-        let new = TopicRef::IdPrefix(remade.topic_id.to_string());
+        let mut recreated = client.remake(old, name, Some(language)).await?;
+        let new = TopicRef::IdPrefix(recreated.topic_id.to_string());
         // The name may mean the new topic by now.
-        let old = &remade.old_topic_id.map_or(old.clone(), |id| TopicRef::IdPrefix(id.to_string()));
+        let old = &recreated.old_topic_id.map_or(old.clone(), |id| TopicRef::IdPrefix(id.to_string()));
         let old_name = client.readable_topic(old).await?.name;
         for who in &options.skip {
-            let person = member_of(client, old, &remade, who).await?;
-            remade = client.skip_member(old, person.pubkey).await?;
+            let person = member_of(client, old, &recreated, who).await?;
+            recreated = client.skip_member(old, person.pubkey).await?;
         }
         let mut tickets = Vec::new();
-        for person in remade.missing.iter().filter(|_| options.skip.is_empty()) {
+        for person in recreated.missing.iter().filter(|_| options.skip.is_empty()) {
             let until = Some(UnixMs(client.now().0 + INVITATION_MS));
             let label = person.pubkey.short();
             let made = client.invite_labelled(&new, true, until, Some(&label));
             tickets.push((person, made.await?));
         }
-        if !remade.doubtful_entries.is_empty() {
-            console.remark(&doubtful_entries(&old_name, &remade.doubtful_entries));
+        if !recreated.doubtful_entries.is_empty() {
+            console.remark(&doubtful_entries(&old_name, &recreated.doubtful_entries));
         }
         waiting::until_own_device_has(access, console, new).await;
         if !tickets.is_empty() {
@@ -98,15 +98,15 @@ pub async fn remake(args: &ProfileArgs, options: &RemakeArgs) -> Result<(), Fail
                 "招待は kukuri 以外の方法で送ってください。kukuri で送ったものは、盗んだ人も開けます。どれも一人用で、14 日で期限が切れます。\n相手が参加するまで、ノードを動かしておいてください: kukuri up"
             ));
         }
-        let mut form = json!(remade);
+        let mut form = json!(recreated);
         let listed = tickets.iter();
         let listed = listed.map(|(person, ticket)| json!({ "person": person, "invite": ticket }));
         form["tickets"] = listed.collect();
         console.answer(&form, |_| {
             let tickets = tickets.iter();
-            let mut parts = Vec::from_iter(remade.joined.iter().map(joined));
-            parts.extend(tickets.map(|(person, it)| ticket_for(person, it, &remade)));
-            parts.push(format!("#{old_name}: {}", render::remade(&old_name, &remade)));
+            let mut parts = Vec::from_iter(recreated.joined.iter().map(joined));
+            parts.extend(tickets.map(|(person, it)| ticket_for(person, it, &recreated)));
+            parts.push(format!("#{old_name}: {}", render::recreated(&old_name, &recreated)));
             parts.join("\n\n")
         })
     })
@@ -117,10 +117,10 @@ pub async fn remake(args: &ProfileArgs, options: &RemakeArgs) -> Result<(), Fail
 async fn member_of(
     client: &Client,
     old: &TopicRef,
-    remade: &RemadeView,
+    recreated: &RemadeView,
     who: &str,
 ) -> Result<AuthorView, Failure> {
-    let mut people = remade.missing.clone();
+    let mut people = recreated.missing.clone();
     for member in client.members(old).await?.members {
         if people.iter().all(|it| it.pubkey != member.author.pubkey) {
             people.push(member.author);
@@ -129,7 +129,7 @@ async fn member_of(
     person_among(client, people.into_iter(), old, who)
 }
 
-fn ticket_for(person: &AuthorView, ticket: &TicketView, remade: &RemadeView) -> String {
+fn ticket_for(person: &AuthorView, ticket: &TicketView, recreated: &RemadeView) -> String {
     let text = say!(
         "for {who} ({key}), with the safety words: {words}\n{ticket}",
         "{who} さん（{key}）宛て。照合ワード: {words}\n{ticket}",
@@ -138,7 +138,7 @@ fn ticket_for(person: &AuthorView, ticket: &TicketView, remade: &RemadeView) -> 
         words = render::safety_words(&ticket.words),
         ticket = ticket.ticket
     );
-    if !remade.newcomers.contains(person) {
+    if !recreated.newcomers.contains(person) {
         return text;
     }
     say!(

@@ -99,7 +99,7 @@ fn deed(kind: NoticeKind, topic: &str, language: Language) -> String {
         (English, Invite) => format!("invites you to {topic}"),
         (English, KeyRequest) => format!("lost a device, and needs your help in {topic}"),
         (English, Role(CircleRole::Host)) => format!("made you a moderator of {topic}"),
-        (English, Role(CircleRole::Member)) => format!("welcomed you to {topic}"),
+        (English, Role(CircleRole::Member)) => format!("approved you in {topic}"),
         (English, Role(CircleRole::Hidden)) => format!("hid your messages in {topic}"),
         (English, Role(CircleRole::Newcomer)) => {
             format!("changed the moderators of {topic}; your messages wait for approval again")

@@ -205,7 +205,7 @@ impl Running {
             if let Subject::Key(key) = person
                 && let Err(error) = handle.send_invite(*key, &link, until).await
             {
-                tracing::warn!(%error, "failed to send the link to somebody who was welcomed");
+                tracing::warn!(%error, "failed to send the link to somebody who was approved");
             }
         }
     }

@@ -16,9 +16,9 @@ use kukuri_domain::{
 use crate::{
     Failure,
     engine::{
+        approvals::{Approval, all_approvals},
         requests::all_received,
         talks::all_talks,
-        welcomes::{Welcome, all_welcomes},
     },
     ports::circles::Founders,
     use_cases::context::Stored,
@@ -73,16 +73,16 @@ impl Stored {
     /// Lists the approvals that founders have sent to the user, in topics where the user follows nobody.
     ///
     /// It skips founders who are muted, whose direct message the user declined, or whom the user followed before.
-    pub(super) async fn list_offers(&self) -> Result<Vec<Welcome>, Failure> {
+    pub(super) async fn list_offers(&self) -> Result<Vec<Approval>, Failure> {
         let mut offers = Vec::new();
-        for welcome in all_welcomes(self.store.as_ref()).await? {
-            let followed = Founders::read(self.book.as_ref(), welcome.topic).await?;
+        for approval in all_approvals(self.store.as_ref()).await? {
+            let followed = Founders::read(self.book.as_ref(), approval.topic).await?;
             if followed.chosen.is_none()
-                && !followed.earlier.contains(&welcome.founder)
-                && !self.store.muted().await?.contains(&welcome.founder)
-                && !self.has_refused(welcome.founder).await?
+                && !followed.earlier.contains(&approval.founder)
+                && !self.store.muted().await?.contains(&approval.founder)
+                && !self.has_refused(approval.founder).await?
             {
-                offers.push(welcome);
+                offers.push(approval);
             }
         }
         Ok(offers)

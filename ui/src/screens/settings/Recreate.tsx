@@ -10,20 +10,20 @@ import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AuthorView, RemadeView } from "../../ipc/bindings";
 import { useDevices } from "../../stores/devices/devices";
-import { useRemakes } from "../../stores/private/remakes";
+import { useRecreations } from "../../stores/private/recreations";
 import { useView } from "../../stores/app/view";
 import { EntryKey } from "../entries/EntryKey";
 import { SafetyWords } from "../private/SafetyWords";
 
 export function Unmade({ topic, why }: { topic: string; why: string }) {
-  const p = useText().newKeys.remake;
+  const p = useText().newKeys.recreate;
   const { isBusy, error, ask } = useAsking();
-  const remake = () => useRemakes.getState().remake(topic);
+  const recreate = () => useRecreations.getState().recreate(topic);
   return (
     <>
       <p className="checklist-cure">{why}</p>
       <div className="device-buttons">
-        <Button size="small" aria-busy={isBusy} onClick={() => void ask(remake)}>
+        <Button size="small" aria-busy={isBusy} onClick={() => void ask(recreate)}>
           {p.do}
         </Button>
       </div>
@@ -32,30 +32,30 @@ export function Unmade({ topic, why }: { topic: string; why: string }) {
   );
 }
 
-type RemadeProps = { old: string; remade: RemadeView };
+type RecreatedProps = { old: string; recreated: RemadeView };
 
-export function Remade({ old, remade }: RemadeProps) {
-  const p = useText().newKeys.remake;
-  const { load, answers } = useRemakes();
+export function Recreated({ old, recreated }: RecreatedProps) {
+  const p = useText().newKeys.recreate;
+  const { load, answers } = useRecreations();
   // After a failure the line lacks only the words of those who have joined.
-  useRead(load, [old], [remade.missing.length]);
-  const { joined, doubtful_entries } = answers[old] ?? remade;
+  useRead(load, [old], [recreated.missing.length]);
+  const { joined, doubtful_entries } = answers[old] ?? recreated;
   return (
     <>
-      {remade.missing.length > 0 ? (
+      {recreated.missing.length > 0 ? (
         <p className="checklist-cure">{p.send}</p>
-      ) : remade.is_finished ? (
+      ) : recreated.is_finished ? (
         <p className="checklist-cure">{p.complete}</p>
       ) : (
         <NobodyKnown old={old} />
       )}
-      {remade.missing.map((person) => (
-        <Missing key={person.pubkey} old={old} remade={remade} person={person} />
+      {recreated.missing.map((person) => (
+        <Missing key={person.pubkey} old={old} recreated={recreated} person={person} />
       ))}
-      {remade.removed?.map((person) => (
+      {recreated.removed?.map((person) => (
         <Fragment key={person.pubkey}>
           <Notice kind="warn">{p.removed(isolated(nameOf(person)), shortId(person.pubkey))}</Notice>
-          <Invite topic={remade.topic_id} person={person} />
+          <Invite topic={recreated.topic_id} person={person} />
         </Fragment>
       ))}
       {joined.map(({ person, words }) => (
@@ -71,7 +71,7 @@ export function Remade({ old, remade }: RemadeProps) {
 
 /** A device from a backup cannot tell a topic without members from one whose members it has yet to meet. */
 function NobodyKnown({ old }: { old: string }) {
-  const p = useText().newKeys.remake;
+  const p = useText().newKeys.recreate;
   const leave = () => {
     useView.getState().setOverlay({ kind: "leave", topic: old });
   };
@@ -87,8 +87,8 @@ function NobodyKnown({ old }: { old: string }) {
   );
 }
 
-function Missing({ old, remade, person }: RemadeProps & { person: AuthorView }) {
-  const p = useText().newKeys.remake;
+function Missing({ old, recreated, person }: RecreatedProps & { person: AuthorView }) {
+  const p = useText().newKeys.recreate;
   const { error, ask } = useAsking();
   const name = isolated(nameOf(person));
   const skip = async () => {
@@ -97,10 +97,10 @@ function Missing({ old, remade, person }: RemadeProps & { person: AuthorView }) 
   };
   return (
     <>
-      {remade.newcomers.some(({ pubkey }) => pubkey === person.pubkey) ? (
+      {recreated.newcomers.some(({ pubkey }) => pubkey === person.pubkey) ? (
         <Notice kind="warn">{p.newcomer(name, shortId(person.pubkey))}</Notice>
       ) : null}
-      <Invite topic={remade.topic_id} person={person}>
+      <Invite topic={recreated.topic_id} person={person}>
         <Button size="small" onClick={() => void ask(skip)}>
           {p.skip(name)}
         </Button>
@@ -114,11 +114,11 @@ type InviteProps = { topic: string; person: AuthorView; children?: ReactNode };
 
 /** Makes and copies one person's invite. `children` are further buttons. */
 function Invite({ topic, person, children }: InviteProps) {
-  const p = useText().newKeys.remake;
-  const made = useRemakes(({ invites }) => invites[topic]?.[person.pubkey]);
+  const p = useText().newKeys.recreate;
+  const made = useRecreations(({ invites }) => invites[topic]?.[person.pubkey]);
   const { isBusy, error, ask } = useAsking();
   const name = isolated(nameOf(person));
-  const make = () => useRemakes.getState().invite(topic, person.pubkey);
+  const make = () => useRecreations.getState().invite(topic, person.pubkey);
   return (
     <>
       <div className="device-buttons">
@@ -140,7 +140,7 @@ function Invite({ topic, person, children }: InviteProps) {
 }
 
 function Doubtful({ old, keys }: { old: string; keys: readonly string[] }) {
-  const p = useText().newKeys.remake;
+  const p = useText().newKeys.recreate;
   const open = () => {
     const { openTopic, openTab } = useView.getState();
     openTopic(old);

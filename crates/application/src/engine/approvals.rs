@@ -1,6 +1,6 @@
-//! Stores a *welcome*: a message in which the founder of a moderated public topic says that they approved the user.
+//! Stores an *approval*: a message in which the founder of a moderated public topic says that they approved the user.
 //!
-//! An approval is stored in a second topic. Only people who follow that founder's moderation join it. Somebody who
+//! The label that approves somebody is stored in a second topic. Only people who follow that founder's moderation join it. Somebody who
 //! joined the public topic by its name alone never sees it. So the founder also sends that person the topic's link,
 //! encrypted like an invite. Front ends show it as an offer to follow the founder. It must never be followed
 //! automatically, because anybody can send such a link.
@@ -20,29 +20,29 @@ use crate::{
 
 /// The prefix of the entries' keys, followed by `topic/founder`. A damaged entry is ignored, because it is only an
 /// offer, and opening the founder's link makes the same offer.
-const WELCOME: RecordKey<Welcome> = record_key("welcome/").expendable();
+const APPROVAL: RecordKey<Approval> = record_key("welcome/").expendable();
 
-/// The most founders whose welcome is stored for one topic. Anybody can make new keys, so the number needs a limit.
+/// The most founders whose approval is stored for one topic. Anybody can make new keys, so the number needs a limit.
 const FOUNDERS_MAX: usize = 10;
 
 /// A founder's message that they have approved the user.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
-pub(crate) struct Welcome {
+pub(crate) struct Approval {
     pub(crate) topic: TopicId,
     pub(crate) founder: AuthorId,
     /// When it came, by the clock of this node.
     pub(crate) at: UnixMs,
 }
 
-/// The welcomes of all topics, without those that have expired.
-pub(crate) async fn all_welcomes(store: &dyn EntryStore) -> Result<Vec<Welcome>, StoreError> {
-    LocalReader::new(store).list_values(WELCOME).await
+/// The approvals of all topics, without those that have expired.
+pub(crate) async fn all_approvals(store: &dyn EntryStore) -> Result<Vec<Approval>, StoreError> {
+    LocalReader::new(store).list_values(APPROVAL).await
 }
 
 impl LocalEntries {
-    /// Stores a welcome if `event` is encrypted for the user and holds a link to this topic that names the event's
+    /// Stores an approval if `event` is encrypted for the user and holds a link to this topic that names the event's
     /// author as the founder. Returns whether it is new.
-    pub(super) async fn take_welcome(
+    pub(super) async fn take_approval(
         &self,
         event: &SignedEvent,
         topic: &TopicKeys,
@@ -61,14 +61,14 @@ impl LocalEntries {
             return Ok(false);
         }
         let topic = topic.id;
-        let prefix = WELCOME.join(format!("{topic}/"));
+        let prefix = APPROVAL.join(format!("{topic}/"));
         let known = self.reader().list_values(prefix).await?;
         if known.len() >= FOUNDERS_MAX || known.iter().any(|one| one.founder == founder) {
             return Ok(false);
         }
-        let welcome = Welcome { topic, founder, at };
-        let key = WELCOME.join(format!("{topic}/{founder}"));
-        self.set(key, Some(&welcome), Some(until)).await?;
+        let approval = Approval { topic, founder, at };
+        let key = APPROVAL.join(format!("{topic}/{founder}"));
+        self.set(key, Some(&approval), Some(until)).await?;
         Ok(true)
     }
 }

@@ -8,22 +8,22 @@ import { useTopics } from "../topics/topics";
 
 const INVITE_MS = 14 * 24 * 3_600_000;
 
-type RemakesStore = {
+type RecreationsStore = {
   /** The node's latest answer, by the old topic. Only it has the words of those who have joined. */
   answers: Readonly<Record<TopicId, RemadeView>>;
   /** By the new topic, and by whom they are for. */
   invites: Readonly<Record<TopicId, Readonly<Record<AuthorId, TicketView>>>>;
   /** Recreates a topic, and makes an invite for each member from before the theft. */
-  remake: (old: TopicId) => Promise<void>;
+  recreate: (old: TopicId) => Promise<void>;
   /** Asks about a topic that is recreated already. The node founds nothing while the new one is joined. */
   load: (old: TopicId) => Promise<RemadeView>;
   invite: (topic: TopicId, person: AuthorId) => Promise<void>;
 };
 
-export const useRemakes = create<RemakesStore>((set, get) => ({
+export const useRecreations = create<RecreationsStore>((set, get) => ({
   answers: {},
   invites: {},
-  remake: async (old) => {
+  recreate: async (old) => {
     const { topic_id, missing, newcomers } = await get().load(old);
     try {
       for (const { pubkey } of missing) {
@@ -35,9 +35,9 @@ export const useRemakes = create<RemakesStore>((set, get) => ({
     }
   },
   load: async (old) => {
-    const remade = await ipc.remakeTopic(old, useSettings.getState().settings.language);
-    set({ answers: { ...get().answers, [old]: remade } });
-    return remade;
+    const recreated = await ipc.recreateTopic(old, useSettings.getState().settings.language);
+    set({ answers: { ...get().answers, [old]: recreated } });
+    return recreated;
   },
   invite: async (topic, person) => {
     const made = await ipc.makeInvite(topic, true, INVITE_MS, person.slice(0, 8));
