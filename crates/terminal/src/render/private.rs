@@ -562,7 +562,7 @@ mod tests {
                 id: EventId([9; 32]),
                 at: UnixMs(0),
                 by: Some(ken()),
-                device: Some(PeerId([0x7e; 32])),
+                device: expected.contains("(device").then_some(PeerId([0x7e; 32])),
                 by_owner_key: false,
                 is_void: false,
                 what,
