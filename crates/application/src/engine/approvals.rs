@@ -1,9 +1,9 @@
 //! Stores an *approval*: a message in which the founder of a moderated public topic says that they approved the user.
 //!
-//! The label that approves somebody is stored in a second topic. Only people who follow that founder's moderation join it. Somebody who
-//! joined the public topic by its name alone never sees it. So the founder also sends that person the topic's link,
-//! encrypted like an invite. Front ends show it as an offer to follow the founder. It must never be followed
-//! automatically, because anybody can send such a link.
+//! The label that approves somebody is stored in a second topic. Only people who follow that founder's moderation
+//! join it. Somebody who joined the public topic by its name alone never sees it. So the founder also sends that
+//! person the topic's link, encrypted like an invite. Front ends show it as an offer to follow the founder. It must
+//! never be followed automatically, because anybody can send such a link.
 
 use kukuri_domain::{
     AuthorId, SignedEvent, TopicId, TopicKeys, UnixMs,
