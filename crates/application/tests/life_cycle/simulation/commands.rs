@@ -643,7 +643,7 @@ impl Simulation {
             }
             (Command::Recreate(old, new), Some(Answer::Topic(id))) => {
                 self.record_topic(by, new, id).await;
-                self.record_recreation(by, old, new);
+                self.record_replacement(by, old, new);
             }
             (Command::Move(new), _) => self.record_move(by, new),
             (Command::Revoke(Destination::Topic(topic)), _) => {

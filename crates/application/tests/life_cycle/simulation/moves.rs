@@ -44,7 +44,7 @@ impl Moves {
 
 impl Simulation {
     /// Only the new topic of somebody who has entered by the owner key replaces the old one. They move at once.
-    pub(super) fn record_recreation(&mut self, by: Device, old: Topic, new: Topic) {
+    pub(super) fn record_replacement(&mut self, by: Device, old: Topic, new: Topic) {
         let author = self.world.authors[by.person];
         if self.model.topics[old].founder == by.person
             || self.list_owners(by, self.ids[old]).contains(&author)
