@@ -100,15 +100,10 @@ fn slow_a_mistyped_name_joins_nothing_beside_a_node_that_cannot_check_it() {
     let home = named("mika");
     let _node = up(&home);
     crate::rewriting::rewrite_requests(&home, "topic.check_join", "topic.unknown");
-    ok(&home, &["topic", "join", "lobby"]);
     create(&home, "family");
     let said = run(&mut home.kukuri(&["join", "famly"]), "door code 4711\n");
-    assert_ne!(said.code, Some(0), "{said:?}");
-    assert_eq!(topics(&home), ["family private", "lobby public"]);
-    for joined in ["lobby", "family"] {
-        ok(&home, &["topic", "join", joined]);
-    }
-    ok(&home, &["topic", "join", "birds", "--public"]);
+    said.check(1, &["restart the node"]);
+    assert_eq!(topics(&home), ["family private"]);
 }
 
 #[test]
