@@ -48,7 +48,7 @@ fn slow_what_is_left_out_is_noticed() {
         (
             "never-rejoin",
             Sabotage::NeverRejoin,
-            252,
+            18,
             "gossip does not reach",
         ),
         (
