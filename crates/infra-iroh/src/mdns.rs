@@ -8,7 +8,7 @@
 //! because others ask often.
 //!
 //! No crate fits. `swarm-discovery` 0.6 asks late, uses one interface, and hides that it could not
-//! send. `mdns-sd` puts its records into sections where earlier nodes do not look.
+//! send. `mdns-sd` puts its records into sections where nodes on 0.5.0 do not look.
 
 mod adverts;
 mod interfaces;

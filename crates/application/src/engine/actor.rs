@@ -756,7 +756,7 @@ impl Actor {
         {
             tracing::warn!(is_flooded, is_full, "the topic is at a limit");
         }
-        // There is no event for limits, because a client of an older version fails on an unknown type of event. `State`
+        // There is no event for limits, because a program built on 0.5.0 fails on an unknown type of event. `State`
         // makes a screen read the topic's view again, and the view has the limits.
         let plain = self.handle.plain_topic();
         let state = self.shown_state;

@@ -7,7 +7,7 @@ use kukuri_domain::{EntryKey, EventId};
 /// The prefix of a pin's key, followed by the id of the post. Lists of entries leave such keys out.
 pub(crate) const PIN_PREFIX: &str = ".kukuri/pin/";
 
-/// The value that is written under a pin's key. Only older versions of kukuri show it, as an ordinary entry.
+/// The value that is written under a pin's key. Only the key matters, but a write without a value is a deletion.
 pub(crate) const PIN_VALUE: &str = "pinned post";
 
 /// The post that a key pins, if it is the key of a pin.

@@ -585,7 +585,7 @@ pub(super) async fn take_sealed(
 }
 
 /// Records a member's request that the admins confirm their new member key. The topic's subscribers get a `PostChanged`
-/// with its id, because a client of an older version fails on an unknown type of event.
+/// with its id, because a program built on 0.5.0 fails on an unknown type of event.
 pub(super) async fn store_key_request(
     local: Arc<LocalEntries>,
     audience: Arc<Audience>,

@@ -1,7 +1,7 @@
 //! The packets of multicast DNS that nodes exchange.
 //!
 //! Owns the records of the service `_kukuri._udp.local`. They are those of `swarm-discovery` 0.6,
-//! which earlier nodes speak: service, port and text among the answers, IP addresses behind them.
+//! which nodes on 0.5.0 speak: service, port and text among the answers, IP addresses behind them.
 //! Must never set the bit that flushes caches, since those nodes do not know the class that it
 //! makes, and never fail on what a stranger sent.
 

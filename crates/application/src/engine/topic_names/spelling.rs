@@ -1,6 +1,6 @@
 //! The name of a topic as its founder typed it, such as `Family Photos` with its capitals.
 //!
-//! The membership log has only the normalised name, and peers that run older versions refuse any other form
+//! The membership log has only the normalised name, and its rules refuse any other form
 //! there. So a private topic keeps the spelling in its key-value store. Every member can write that entry, so a
 //! spelling of another name must never be accepted.
 

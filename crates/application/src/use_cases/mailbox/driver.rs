@@ -327,7 +327,7 @@ impl Driver {
             }
             Effect::StatusChanged => {
                 // `Changed::Names` makes screens read their topics again. It stands in for an event about mailboxes,
-                // which the front ends of older versions would not know.
+                // which the pages of 0.5.0 would not know.
                 jobs.engine.broadcast(NodeEvent::changed(Changed::Names));
                 self.has_news.notify_one();
                 self.save_outcomes();

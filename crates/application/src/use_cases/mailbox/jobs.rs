@@ -317,8 +317,8 @@ impl Jobs {
 
     /// Returns the small copies of pictures whose posts have been deleted or have expired.
     ///
-    /// A small copy is a scaled-down picture in an event of its own. An older version deletes only the post, so its
-    /// small copies would otherwise stay in the mailbox.
+    /// A small copy is a scaled-down picture in an event of its own. Stored deletions of older versions name only the
+    /// post, so its small copies would otherwise stay in the mailbox.
     async fn find_orphans(
         &self,
         topic: TopicId,

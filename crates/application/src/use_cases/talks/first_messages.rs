@@ -186,7 +186,7 @@ impl Talks {
             if let Some(joined) = joined.filter(|one| one.talk.person == received.by)
                 && announced.insert(received.talk(), id) != Some(id)
             {
-                // Announce new first messages as a changed post. Clients of earlier releases fail on a type of event
+                // Announce new first messages as a changed post. Programs built on 0.5.0 fail on a type of event
                 // that they do not know.
                 joined.topic.announce(TopicEvent::PostChanged { id });
             }

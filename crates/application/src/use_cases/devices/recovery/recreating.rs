@@ -282,8 +282,7 @@ pub(super) fn is_in(topic: &TopicHandle) -> bool {
         .is_some_and(|group| group.standing() == Standing::In)
 }
 
-/// The text of the post that accompanies the notice. Unlike the entry, a post causes a notification, and older versions
-/// show it in the timeline.
+/// The text of the post that accompanies the notice. Unlike the entry, a post causes a notification.
 ///
 /// After a move it is shown among the new topic's earlier posts, so its words must be true there too.
 pub(super) fn notice_text() -> Words {
