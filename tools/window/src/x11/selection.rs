@@ -3,16 +3,23 @@
 //!
 //! Follows section 2 of the ICCCM, and version 5 of XDND (<https://freedesktop.org/wiki/Specifications/XDND/>).
 
-use std::{io::Read as _, path::Path};
+use std::path::Path;
 
-use super::{Connection, HEAD_BYTES, u32_at, words};
+use x11rb::{
+    CURRENT_TIME, NONE,
+    connection::Connection as _,
+    protocol::{
+        Event,
+        xproto::{
+            AtomEnum, ConnectionExt as _, CreateWindowAux, EventMask, PropMode,
+            SELECTION_NOTIFY_EVENT, SelectionNotifyEvent, SelectionRequestEvent, Window,
+            WindowClass,
+        },
+    },
+    wrapper::ConnectionExt as _,
+};
 
-const SELECTION_CLEAR: u8 = 29;
-const SELECTION_REQUEST: u8 = 30;
-const SELECTION_NOTIFY: u32 = 31;
-
-/// The predefined atom `ATOM`.
-const ATOM: u32 = 4;
+use super::Screen;
 
 /// Puts up to 255 KiB on the clipboard, until something else is copied or the screen ends.
 ///
@@ -24,9 +31,9 @@ pub fn copy(display: &str, mime: &str, bytes: Vec<u8>) -> anyhow::Result<()> {
 
 /// A file that is held over a window.
 pub struct Drag {
-    screen: Connection,
-    source: u32,
-    target: u32,
+    screen: Screen,
+    source: Window,
+    target: Window,
 }
 
 impl Drag {
@@ -43,10 +50,10 @@ impl Drag {
         const MIME: &str = "text/uri-list";
         let uri = format!("file://{}\r\n", file.display());
         let source = offer(display, "XdndSelection", MIME, uri.into_bytes())?;
-        let mut screen = Connection::open(display)?;
+        let screen = Screen::open(display)?;
         let mime = screen.atom(MIME)?;
         let action = screen.atom("XdndActionCopy")?;
-        let mut drag = Self {
+        let drag = Self {
             target: screen.window_of(process)?,
             screen,
             source,
@@ -60,74 +67,66 @@ impl Drag {
     ///
     /// # Errors
     /// When the screen does not answer.
-    pub fn release(mut self) -> anyhow::Result<()> {
+    pub fn release(self) -> anyhow::Result<()> {
         self.send("XdndDrop", [self.source, 0, 0, 0, 0])
     }
 
-    fn send(&mut self, name: &str, data: [u32; 5]) -> anyhow::Result<()> {
-        let kind = self.screen.atom(name)?;
-        self.screen.message(self.target, kind, data)?;
-        // An answer to a later request says that the screen has read it.
-        self.screen.atom(name).map(drop)
+    fn send(&self, kind: &str, data: [u32; 5]) -> anyhow::Result<()> {
+        self.screen.message(self.target, kind, data)
     }
 }
 
 /// Takes a selection, and serves it on a thread. Returns the window that owns it.
-fn offer(display: &str, selection: &str, mime: &str, bytes: Vec<u8>) -> anyhow::Result<u32> {
-    const INPUT_ONLY: u32 = 2 << 16;
-    let mut screen = Connection::open(display)?;
-    let selection = screen.atom(selection)?;
+fn offer(display: &str, selection: &str, mime: &str, bytes: Vec<u8>) -> anyhow::Result<Window> {
+    let screen = Screen::open(display)?;
+    let x = &screen.x;
+    let window = x.generate_id()?;
+    let class = WindowClass::INPUT_ONLY;
+    let plain = CreateWindowAux::new();
+    x.create_window(0, window, screen.root, 0, 0, 1, 1, 0, class, 0, &plain)?;
+    x.set_selection_owner(window, screen.atom(selection)?, CURRENT_TIME)?
+        .check()?;
     let mime = screen.atom(mime)?;
-    let targets = screen.atom("TARGETS")?;
-    let window = screen.first_id;
-    let root = screen.root;
-    screen.send([1, 0], &[window, root, 0, 1 << 16 | 1, INPUT_ONLY, 0, 0])?;
-    screen.send([22, 0], &[window, selection, 0])?;
-    // An answer to a later request says that the window owns the selection. An event may come before it.
-    screen.send([43, 0], &[])?;
-    let (is_owner, owned) = std::sync::mpsc::channel();
-    screen.stream.set_read_timeout(None)?;
     std::thread::spawn(move || -> anyhow::Result<()> {
         loop {
-            let mut event = [0; HEAD_BYTES];
-            screen.stream.read_exact(&mut event)?;
-            match event[0] {
-                1 => is_owner.send(())?,
-                SELECTION_REQUEST => answer(&mut screen, &event, (targets, mime), &bytes)?,
-                SELECTION_CLEAR => return Ok(()),
+            match screen.x.wait_for_event()? {
+                Event::SelectionRequest(request) => answer(&screen, &request, mime, &bytes)?,
+                Event::SelectionClear(_) => return Ok(()),
                 _ => {}
             }
         }
     });
-    owned.recv()?;
     Ok(window)
 }
 
 /// Writes what was asked for into a property of the requestor, or refuses.
 fn answer(
-    screen: &mut Connection,
-    request: &[u8],
-    (targets, mime): (u32, u32),
+    screen: &Screen,
+    request: &SelectionRequestEvent,
+    mime: u32,
     bytes: &[u8],
 ) -> anyhow::Result<()> {
-    let [time, requestor, selection, target, mut property] =
-        [4, 12, 16, 20, 24].map(|at| u32_at(request, at));
-    if target == targets {
-        screen.send([18, 0], &[requestor, property, ATOM, 32, 2, targets, mime])?;
-    } else if target == mime {
-        let mut body = vec![requestor, property, mime, 8, u32::try_from(bytes.len())?];
-        body.extend(words(bytes));
-        screen.send([18, 0], &body)?;
+    let x = &screen.x;
+    let targets = screen.atom("TARGETS")?;
+    let to = request.requestor;
+    let mut property = request.property;
+    if request.target == targets {
+        let offered = [targets, mime];
+        x.change_property32(PropMode::REPLACE, to, property, AtomEnum::ATOM, &offered)?;
+    } else if request.target == mime {
+        x.change_property8(PropMode::REPLACE, to, property, mime, bytes)?;
     } else {
-        property = 0;
+        property = NONE;
     }
-    let event = [
-        SELECTION_NOTIFY,
-        time,
-        requestor,
-        selection,
-        target,
+    let answered = SelectionNotifyEvent {
+        response_type: SELECTION_NOTIFY_EVENT,
+        sequence: 0,
+        time: request.time,
+        requestor: to,
+        selection: request.selection,
+        target: request.target,
         property,
-    ];
-    screen.send([25, 0], &[&[requestor, 0], &event[..], &[0, 0]].concat())
+    };
+    x.send_event(false, to, EventMask::NO_EVENT, answered)?;
+    Ok(x.flush()?)
 }
