@@ -19,6 +19,7 @@
 
 mod actor;
 mod addresses;
+mod appendix;
 pub(crate) mod approvals;
 mod attempts;
 mod audience;

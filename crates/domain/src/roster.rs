@@ -44,7 +44,7 @@ pub use shared_secret::{SHARED_SECRET_FOUNDED_AT, SharedSecretError};
 pub use signing::{InviteSecret, MemberSecret, OwnerSecret};
 pub use state::{GoodEpoch, Member, MemberDevice, State};
 pub use statement::{Act, Statement, StatementError};
-pub use ticket::{LINK_SCHEME, Ticket, TicketError};
+pub use ticket::{Appendix, LINK_SCHEME, Ticket, TicketError};
 pub use words::{SafetyWords, TypedWords, safety_word, safety_word_reading};
 
 /// The key that signed a statement (BIP-340, x only): the owner key, a member key or a device key.

@@ -68,7 +68,8 @@ impl SecretKind {
             let Some(bytes) = secret.decode() else {
                 return redacted;
             };
-            let data_len = BASE32_NOPAD.encode_len(bytes.len() + CHECK_BYTES);
+            let appendix_len = secret.decode_appendix(&bytes).map(|it| chars_of(&it));
+            let data_len = chars_of(&bytes) + appendix_len.unwrap_or(0);
             kept_from = spans[secret.at + secret.kind.prefix().len() + data_len - 1].end;
         }
         redacted + &text[kept_from..]
@@ -121,16 +122,45 @@ pub(crate) enum FindError {
 
 /// Writes bytes as text.
 pub(crate) fn encode(prefix: &str, bytes: &[u8]) -> Zeroizing<String> {
+    encode_with_appendix(prefix, bytes, None)
+}
+
+/// Writes bytes as text, and behind them an *appendix*, which has a checksum of its own over both. [`find`] stops at
+/// the first checksum, so a reader that knows no appendix gets the same secret.
+pub(crate) fn encode_with_appendix(
+    prefix: &str,
+    bytes: &[u8],
+    appendix: Option<&[u8]>,
+) -> Zeroizing<String> {
+    let parts = [Some(bytes), appendix].into_iter().flatten();
     // Room for all at once: a growing buffer would leave copies of the secret behind.
-    let mut checked = Zeroizing::new(Vec::with_capacity(bytes.len() + CHECK_BYTES));
-    checked.extend_from_slice(bytes);
-    checked.extend_from_slice(&check_of(bytes));
-    let length = prefix.len() + BASE32_NOPAD.encode_len(checked.len());
+    let length = prefix.len() + parts.clone().map(chars_of).sum::<usize>();
     let mut text = Zeroizing::new(String::with_capacity(length));
     text.push_str(prefix);
-    BASE32_NOPAD.encode_append(&checked, &mut text);
+    let mut hasher = blake3::Hasher::new();
+    for part in parts {
+        let hash = hasher.update(part).finalize();
+        let checked = Zeroizing::new([part, &hash.as_bytes()[..CHECK_BYTES]].concat());
+        BASE32_NOPAD.encode_append(&checked, &mut text);
+    }
     text.make_ascii_lowercase();
     text
+}
+
+/// Finds the appendix behind the first whole secret of a kind. A damaged appendix counts as none.
+pub(crate) fn find_appendix(kind: SecretKind, text: &str) -> Option<Zeroizing<Vec<u8>>> {
+    if text.len() > SECRET_TEXT_BYTES_MAX {
+        return None;
+    }
+    let letters = Letters::of(text);
+    let mut wanted = letters.candidates().filter(|found| found.kind == kind);
+    let (found, secret) = wanted.find_map(|found| found.decode().map(|secret| (found, secret)))?;
+    found.decode_appendix(&secret)
+}
+
+/// The number of characters that these bytes take together with their checksum.
+fn chars_of(bytes: &[u8]) -> usize {
+    BASE32_NOPAD.encode_len(bytes.len() + CHECK_BYTES)
 }
 
 /// Finds the one secret of a kind in a text and returns its bytes, without the checksum.
@@ -241,12 +271,24 @@ impl Candidate<'_> {
 
     /// Decodes the shortest start of the data that ends in its own checksum.
     fn decode(&self) -> Option<Zeroizing<Vec<u8>>> {
-        let data = &self.data[..self.data.len().min(self.kind.chars_max())];
+        self.decode_from(0, blake3::Hasher::new())
+    }
+
+    /// Decodes what follows `secret`, which [`decode`](Self::decode) has returned.
+    fn decode_appendix(&self, secret: &[u8]) -> Option<Zeroizing<Vec<u8>>> {
+        let mut hasher = blake3::Hasher::new();
+        hasher.update(secret);
+        self.decode_from(chars_of(secret), hasher)
+    }
+
+    /// Decodes the data from `start` up to the first checksum. `hasher` has what else that checksum covers.
+    fn decode_from(&self, start: usize, mut hasher: blake3::Hasher) -> Option<Zeroizing<Vec<u8>>> {
+        let data = &self.data[start..];
+        let data = &data[..data.len().min(self.kind.chars_max())];
         // Base32 of any length decodes once it is filled up to whole blocks.
         let mut blocks = Zeroizing::new(vec![b'A'; data.len().next_multiple_of(8)]);
         blocks[..data.len()].copy_from_slice(data);
         let bytes = Zeroizing::new(BASE32_NOPAD.decode(&blocks).ok()?);
-        let mut hasher = blake3::Hasher::new();
         let length = bytes.windows(CHECK_BYTES).position(|check| {
             let is_end = hasher.finalize().as_bytes().starts_with(check);
             hasher.update(&check[..1]);
@@ -275,12 +317,6 @@ fn ascii_alphanumeric(c: char) -> Option<u8> {
         _ => u32::from(c),
     };
     u8::try_from(narrow).ok().filter(u8::is_ascii_alphanumeric)
-}
-
-fn check_of(bytes: &[u8]) -> [u8; CHECK_BYTES] {
-    let mut check = [0; CHECK_BYTES];
-    check.copy_from_slice(&blake3::hash(bytes).as_bytes()[..CHECK_BYTES]);
-    check
 }
 
 #[cfg(test)]

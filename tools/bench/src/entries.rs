@@ -191,6 +191,7 @@ async fn read_among(report: &mut Report, trials: usize, keys: usize) -> anyhow::
             prefix: format!("room/{:03}/", n % 1_000),
             after: None,
             limit: LISTED,
+            containing: String::new(),
         };
         let started = Instant::now();
         let page = client.entries(&query).await?;

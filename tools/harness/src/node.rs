@@ -516,6 +516,7 @@ impl TestNode {
             prefix: String::new(),
             after: None,
             limit: PAGE_ENTRIES_MAX,
+            containing: String::new(),
         };
         let mut count = 0;
         let mut hasher = blake3::Hasher::new();

@@ -867,6 +867,8 @@ export type EntryQuery = {
   topic: TopicRef;
   /** Only the keys with this prefix. */
   prefix: string;
+  /** Only the keys that contain this text, in capital or small letters. */
+  containing?: string;
   /** Only those after this key. */
   after: EntryKey | null;
   /** How many at most, up to `PAGE_ENTRIES_MAX`. */
@@ -1877,6 +1879,8 @@ export type InviteView = {
   expires_at: string | null;
   /** The people who have joined with it. */
   used_by: Array<AuthorView>;
+  /** The person to whom it was sent within kukuri. Only the device that sent it knows that, until it expires. */
+  to?: AuthorView;
   /** The inviter's label for it, such as "for Oma". Only their own devices know it. */
   label: string | null;
   /**
@@ -2875,6 +2879,11 @@ export type PersonView = {
   topic_ids: Array<TopicId>;
   /** Whether the reader has muted them. */
   is_muted: boolean;
+  /**
+   * Whether the reader has no direct message with them, and cannot begin one because the two share no topic. Only a
+   * running node knows that.
+   */
+  is_unreachable?: boolean;
 };
 
 /** The profile photos of people and the photos of private topics that this device has. */
@@ -3538,6 +3547,8 @@ export type RequestView = {
   topic_id: TopicId;
   /** The name of the topic to join; `None` for a direct message. */
   invited_to: TopicName | null;
+  /** The title that an admin has given that topic, as the invite claims it. */
+  invited_to_title?: string;
   /** When it came. */
   at: string;
   /** When it expires. */
@@ -3941,6 +3952,8 @@ export type TicketPreview = {
   topic: TopicName;
   /** That name as the founder typed it, if that differs. */
   spelling?: string;
+  /** The title that an admin has given the topic, if it has one. */
+  title?: string;
   /** Who invites, with the name by which this device knows them. */
   inviter: AuthorView;
   /** Whether it is for one person. */
@@ -4483,7 +4496,7 @@ export type Requests = {
   "draft.get": { args: { topic: TopicRef; thread: EventId | null }; result: string | null };
   /** Saves a draft on this node. An empty text clears it, and erases it from the disk. */
   "draft.set": { args: { topic: TopicRef; thread: EventId | null; text: string }; result: null };
-  /** Replaces the text of one of the user's posts. */
+  /** Replaces the text of one of the user's posts. It may be empty if the post has files. */
   "edit": { args: { topic: TopicRef; id: EventId; text: string }; result: SentView };
   /** Explains how the topic's members were searched for, and why none is connected if that is so. */
   "explain": { args: { topic: TopicRef }; result: ExplainView };

@@ -20,7 +20,10 @@ pub(super) mod trust;
 
 use std::ops::ControlFlow;
 
-use kukuri_domain::{EventId, FileId, TopicName, TopicRef, UnixMs, roster::Ticket};
+use kukuri_domain::{
+    EventId, FileId, TopicName, TopicRef, UnixMs,
+    roster::{Appendix, Ticket},
+};
 
 use super::Client;
 use crate::{
@@ -197,6 +200,7 @@ pub(super) async fn preview_ticket(client: &Client, text: &str) -> Result<Ticket
         }),
         inviter: client.profile_of(ticket.inviter).await?.author,
         spelling: spelling_of(&ticket.name, &spelling),
+        title: Appendix::parse(text).title,
         topic: ticket.name,
         once: ticket.once,
         expires_at: (ticket.until != 0).then(|| UnixMs(ticket.until.saturating_mul(1_000))),

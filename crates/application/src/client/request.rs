@@ -1010,7 +1010,7 @@ requests! {
     "pin.list" [Window, Browser] PinList { topic: TopicRef } -> Vec<PostView>,
     pub fn pins = local.list_pins(&topic);
 
-    /// Replaces the text of one of the user's posts.
+    /// Replaces the text of one of the user's posts. It may be empty if the post has files.
     ///
     /// # Errors
     /// [`Code::NotYours`], [`Code::NoEvent`] also if the post was deleted, and those of [`post`](Self::post).
@@ -1225,7 +1225,7 @@ requests! {
 
     /// Writes entries, or deletes them. When it returns `Ok`, all are on the disk.
     "kv.write" [Window, Browser] KvWrite { topic: TopicRef, writes: Vec<EntryForm> } -> Vec<EntryView>,
-    pub(super) fn write_forms = local.node()?.write_entries(&topic, writes);
+    pub(super) fn write_forms = local.node()?.write_entries(&topic, writes, scope);
 
     /// Writes an entry that holds a file of the user, byte for byte. `path` is absolute.
     ///

@@ -628,6 +628,7 @@ async fn a_topic_keeps_its_spelling_and_a_nickname_stays_with_its_person() {
         prefix: String::new(),
         after: None,
         limit: 1,
+        containing: String::new(),
     };
     let entries = ken.client.entries(query).await.expect("read").entries;
     assert_eq!(entries[0].key.as_str(), "wifi");
@@ -747,6 +748,31 @@ async fn a_new_public_name_needs_a_yes_beside_a_private_topic_and_a_title_is_ref
     client.join_public(name("our home")).await.expect("joined");
     client.join(name("our home")).await.expect("joined");
     assert_eq!(check("our home").await, Err(Code::NotConfirmed));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_list_of_entries_finds_a_part_of_a_key_behind_many_others() {
+    let aya = Device::new(&Hub::new(), "Aya", None).await;
+    let keys = (0..100).map(|n| format!("other/{n}"));
+    let keys = keys.chain(["Milk", "shopping/milk/oat"].map(str::to_owned));
+    let write = |key: String| {
+        let value = kukuri_domain::EntryValue::Text("1".into());
+        EntryWrite::new(key.parse().expect("a key"), Some(value))
+    };
+    let written = aya
+        .client
+        .write_entries(name("lobby"), keys.map(write).collect());
+    written.await.expect("written");
+    let mut query = EntryQuery {
+        containing: "mILK".to_owned(),
+        ..EntryQuery::first_page(name("lobby"), "", 1)
+    };
+    for expected in [&["Milk"][..], &["shopping/milk/oat"], &[]] {
+        let page = aya.client.entries(&query).await.expect("read");
+        let keys = Vec::from_iter(page.entries.iter().map(|entry| entry.key.as_str()));
+        assert_eq!(keys, expected);
+        query.after = page.next;
+    }
 }
 
 #[tokio::test(start_paused = true)]

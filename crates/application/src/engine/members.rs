@@ -380,6 +380,7 @@ pub fn invites(roster: &Roster) -> Vec<InviteView> {
             once: *once,
             expires_at: end_of(*until),
             used_by: used_by.into_iter().map(AuthorView::from).collect(),
+            to: None,
             label: None,
             words: None,
             is_closed: !is_open_invite(statement, &roster.state, roster.at),

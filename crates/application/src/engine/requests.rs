@@ -20,7 +20,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::engine::talks::Talk;
 
-pub(crate) use sent::{Attempt, SentRequest, all_sent};
+pub(crate) use sent::{Attempt, INVITED, SentRequest, all_sent};
 pub(super) use taking::Taken;
 pub(crate) use taking::all_received;
 
@@ -45,6 +45,9 @@ pub(crate) struct ReceivedRequest {
     pub(crate) group: EventId,
     /// The name under which that was founded.
     pub(crate) name: TopicName,
+    /// The title that the invite claims for it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) title: Option<String>,
     /// When it came, by the clock of this node.
     pub(crate) at: UnixMs,
     /// When it ends.
@@ -258,6 +261,7 @@ mod tests {
             by: AuthorId([by; 32]),
             group: EventId([n; 32]),
             name: TopicName::of_talk(AuthorId([200; 32])),
+            title: None,
             at: NOW,
             until: UnixMs(NOW.0 + DAY_MS),
             is_known: true,

@@ -202,8 +202,12 @@ impl TopicHandle {
     /// # Errors
     /// [`PostError`]; then the post keeps its text.
     pub async fn edit(&self, id: EventId, text: &str) -> Result<Posted, PostError> {
-        check_text(text)?;
         let post = self.post_of(id).await?;
+        // An edit without content does not count. To remove a caption, it names the post's files, as a post without
+        // one does. Readers hide those lines.
+        let urls = Vec::from_iter(post.files().into_iter().map(|file| file.url)).join("\n");
+        let text = if text.trim().is_empty() { &urls } else { text };
+        check_text(text)?;
         let author = self.ports.identity.author();
         if post.author() != author {
             return Err(PostError::NotYours);

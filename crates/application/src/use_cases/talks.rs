@@ -30,8 +30,8 @@
 //! are matched.
 //!
 //! The *notes* (`@me`) are a talk with oneself (`to_self`). `losses` replaces a talk after a theft, `originals` carries
-//! a deletion over to a merged talk, `names` keeps the names with `@` for talks, and `views` adds all this to a topic's
-//! view.
+//! a deletion over to a merged talk, `names` keeps the names with `@` for talks, `reach` tells whether a message can
+//! arrive, and `views` adds all this to a topic's view.
 //!
 //! Must never reveal that a request was declined, never repeat a request within a day unless the clock was wrong, and
 //! never give up by itself a talk that the other person has joined, unless a thief has its keys.
@@ -46,6 +46,7 @@ mod losses;
 mod names;
 mod opening;
 mod originals;
+mod reach;
 mod requests;
 mod resending;
 mod resolving;

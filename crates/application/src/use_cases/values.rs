@@ -8,7 +8,8 @@ use std::collections::BTreeSet;
 
 use data_encoding::BASE64;
 use kukuri_domain::{
-    Attachment, EntryKey, EntryValue, EventId, TopicId, TopicRef, UnixMs, entry::Entry,
+    Attachment, EntryKey, EntryValue, EventId, TopicId, TopicRef, UnixMs, circle::CircleRole,
+    entry::Entry,
 };
 use serde::{Deserialize, Serialize};
 
@@ -23,6 +24,7 @@ use crate::{
     use_cases::{
         account::preferences,
         context::{Local, Running},
+        lookup::scope::Scope,
     },
     views::EntryView,
 };
@@ -120,6 +122,10 @@ pub struct EntryQuery {
     /// Only the keys with this prefix.
     #[serde(default)]
     pub prefix: String,
+    /// Only the keys that contain this text, in capital or small letters.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<String>", optional))]
+    pub containing: String,
     /// Only those after this key.
     #[serde(default)]
     pub after: Option<EntryKey>,
@@ -133,6 +139,7 @@ impl EntryQuery {
         Self {
             topic: topic.into(),
             prefix: prefix.to_owned(),
+            containing: String::new(),
             after: None,
             limit,
         }
@@ -179,12 +186,51 @@ impl Running {
         &self,
         topic: &TopicRef,
         writes: Vec<EntryForm>,
+        scope: Scope,
     ) -> Result<Vec<EntryView>, Failure> {
         let writes = writes.into_iter().map(EntryWrite::try_from);
-        let writes: Vec<EntryWrite> = writes.collect::<Result<_, _>>()?;
+        let mut writes: Vec<EntryWrite> = writes.collect::<Result<_, _>>()?;
         check_count(writes.len())?;
         writes.iter().try_for_each(|it| check_writable(&it.key))?;
+        if scope == Scope::Circle {
+            self.allow_replacing_hidden(topic, &mut writes).await?;
+        }
         self.write_any_entries(topic, writes).await
+    }
+
+    /// Lets a write that expects no value replace one by a person whom a moderator has hidden.
+    ///
+    /// A caller who sees a community as its moderators show it never gets such a value, so for them the key is empty.
+    /// The write then expects that very value, and still fails if somebody else writes first.
+    async fn allow_replacing_hidden(
+        &self,
+        topic: &TopicRef,
+        writes: &mut [EntryWrite],
+    ) -> Result<(), Failure> {
+        let expects_none = |write: &EntryWrite| write.only_if == Some(Condition::Absent);
+        let keys = writes.iter().filter(|write| expects_none(write));
+        let keys = Vec::from_iter(keys.map(|write| write.key.clone()));
+        if keys.is_empty() {
+            return Ok(());
+        }
+        let stored = &self.stored;
+        let (_, source) = stored.resolve_source(topic, Scope::Circle).await?;
+        let Some(circle) = &source.circle else {
+            return Ok(());
+        };
+        let is_hidden =
+            |author| author != stored.profile.author && circle.role(author) == CircleRole::Hidden;
+        let current = stored.store.entries_of(source.topic, keys).await?;
+        for entry in current.iter().filter_map(|write| write.event.entry()) {
+            if entry.is_live(stored.now()) && is_hidden(entry.rank.author) {
+                for write in writes.iter_mut() {
+                    if write.key == entry.key && expects_none(write) {
+                        write.only_if = Some(Condition::Revision(entry.rank.id.into()));
+                    }
+                }
+            }
+        }
+        Ok(())
     }
 
     /// Like [`write_entries`](Self::write_entries), but also for the keys that belong to kukuri itself.
@@ -288,7 +334,11 @@ impl Local {
         let mut writes = Vec::new();
         let mut after = query.after.clone();
         let now = stored.now();
-        // Read until the page is full, leaving out the entries in which kukuri keeps its own data.
+        let containing = query.containing.to_lowercase();
+        let is_wanted =
+            |key: &EntryKey| !is_reserved(key) && key.as_str().to_lowercase().contains(&containing);
+        // Read until the page is full, leaving out the keys that were not asked for, and those under which kukuri keeps
+        // its own data.
         while writes.len() < limit as usize {
             let page = EntryPage {
                 prefix: query.prefix.clone(),
@@ -302,11 +352,7 @@ impl Local {
             // `after` becomes `None` if the store returned fewer entries than were asked for, and so has no more.
             let last = read.get((limit + OWN_ENTRIES_AT_ONCE - 1) as usize);
             after = last.and_then(|one| Some(one.event.entry()?.key.clone()));
-            read.retain(|one| {
-                one.event
-                    .entry()
-                    .is_none_or(|entry| !is_reserved(&entry.key))
-            });
+            read.retain(|one| one.event.entry().is_none_or(|entry| is_wanted(&entry.key)));
             writes.append(&mut read);
             if after.is_none() {
                 break;

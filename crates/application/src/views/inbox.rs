@@ -92,6 +92,10 @@ pub struct RequestView {
     pub topic_id: TopicId,
     /// The name of the topic to join; `None` for a direct message.
     pub invited_to: Option<TopicName>,
+    /// The title that an admin has given that topic, as the invite claims it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub invited_to_title: Option<String>,
     /// When it came.
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]

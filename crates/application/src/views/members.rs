@@ -185,6 +185,10 @@ pub struct TicketPreview {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub spelling: Option<String>,
+    /// The title that an admin has given the topic, if it has one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub title: Option<String>,
     /// Who invites, with the name by which this device knows them.
     pub inviter: AuthorView,
     /// Whether it is for one person.
@@ -245,6 +249,10 @@ pub struct InviteView {
     pub expires_at: Option<UnixMs>,
     /// The people who have joined with it.
     pub used_by: Vec<AuthorView>,
+    /// The person to whom it was sent within kukuri. Only the device that sent it knows that, until it expires.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub to: Option<AuthorView>,
     /// The inviter's label for it, such as "for Oma". Only their own devices know it.
     #[serde(default)]
     pub label: Option<String>,

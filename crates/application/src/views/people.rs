@@ -20,6 +20,11 @@ pub struct PersonView {
     pub topic_ids: Vec<TopicId>,
     /// Whether the reader has muted them.
     pub is_muted: bool,
+    /// Whether the reader has no direct message with them, and cannot begin one because the two share no topic. Only a
+    /// running node knows that.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_unreachable: bool,
 }
 
 /// Somebody whom the user knows, or has given a nickname. Everybody else is a stranger.

@@ -78,6 +78,7 @@ async fn no_page_of_entries_shows_pins_or_ends_at_them() {
             prefix: String::new(),
             after: None,
             limit,
+            containing: String::new(),
         };
         let page = ann.client.entries(query).await.expect("listed");
         let keys = Vec::from_iter(page.entries.iter().map(|entry| entry.key.as_str()));

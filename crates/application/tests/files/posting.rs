@@ -325,3 +325,23 @@ async fn only_a_video_or_sound_of_a_private_topic_plays() {
         assert_eq!(found, expected.map(str::to_owned), "{bytes:?}");
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn an_empty_edit_removes_a_caption_but_no_text_without_files() {
+    let world = World::default();
+    let ann = world.person(asked(), &[]).await;
+    let files = vec![ann.form("heron.png", &picture(1, KIB))];
+    let photo = ann.client.publish(lobby(), "look", None, files).await;
+    let photo = photo.expect("posted").event.id();
+    ann.client.edit(lobby(), photo, " ").await.expect("edited");
+    let read = ann.client.posts(lobby(), vec![photo]).await.expect("read");
+    assert_eq!((read[0].text(), read[0].files.len()), ("", 1));
+
+    let words = ann.client.post(lobby(), "words").await.expect("posted");
+    assert!(
+        ann.client
+            .edit(lobby(), words.event.id(), "")
+            .await
+            .is_err()
+    );
+}

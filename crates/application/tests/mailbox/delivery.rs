@@ -109,6 +109,7 @@ async fn entries_edits_and_deletions_arrive_and_a_deleted_post_leaves_the_relay(
                 prefix: String::new(),
                 after: None,
                 limit: 10,
+                containing: String::new(),
             };
             let entries = jun.client().entries(query).await.expect("listed").entries;
             // The proposal is not among them.

@@ -402,6 +402,7 @@ impl<'a> KvTopic<'a> {
                 prefix: prefix.to_owned(),
                 after,
                 limit: kukuri_node::client::PAGE_ENTRIES_MAX,
+                containing: String::new(),
             };
             let page = self.client.entries(&query).await?;
             take(page.entries).await?;

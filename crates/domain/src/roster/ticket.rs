@@ -18,6 +18,7 @@ use crate::{
     secret_text::{
         self, FindError, PAIRING_PREFIX, SECRET_TEXT_BYTES_MAX, SecretKind, TICKET_PREFIX,
     },
+    shared_text::SharedText,
     topic::{GroupId, TopicName},
 };
 
@@ -43,6 +44,26 @@ pub struct Ticket {
     pub once: bool,
     /// Whom to ask, the inviter's own devices first.
     pub peers: Vec<PeerSpec>,
+}
+
+/// What follows a ticket in its text. Version 0.5.0 reads the ticket and ignores this.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Appendix {
+    /// The title that an admin has given the topic. It is only shown, and nothing proves it.
+    pub title: Option<String>,
+}
+
+impl Appendix {
+    /// Reads the appendix of the ticket in a text. One that is missing, damaged or malformed counts as empty.
+    pub fn parse(text: &str) -> Self {
+        let bytes = secret_text::find_appendix(SecretKind::Ticket, text);
+        // Bytes behind the known fields are left for later versions.
+        let appendix = bytes.and_then(|bytes| postcard::from_bytes::<Self>(&bytes).ok());
+        let mut appendix = appendix.unwrap_or_default();
+        let title = appendix.title.and_then(|it| SharedText::Title.clean(&it));
+        appendix.title = title.filter(|title| !title.is_empty());
+        appendix
+    }
 }
 
 /// Why a text is no ticket.
@@ -107,16 +128,18 @@ impl Ticket {
     /// # Errors
     /// Those that a reader would have, so that nobody gets a ticket that fails.
     pub fn encode(&self, is_on_loopback: bool) -> Result<Zeroizing<String>, TicketError> {
-        self.encode_spelled(self.name.as_str(), is_on_loopback)
+        self.encode_spelled(self.name.as_str(), &Appendix::default(), is_on_loopback)
     }
 
-    /// The same with the name in this spelling, such as `Sato Family`. A spelling of another name is left out.
+    /// The same with the name in this spelling, such as `Sato Family`, and with an appendix. A spelling of another
+    /// name is left out, and so is an appendix that would make the text longer than a ticket may be.
     ///
     /// # Errors
     /// Those of [`encode`](Self::encode).
     pub fn encode_spelled(
         &self,
         spelling: &str,
+        appendix: &Appendix,
         is_on_loopback: bool,
     ) -> Result<Zeroizing<String>, TicketError> {
         self.check(is_on_loopback)?;
@@ -138,6 +161,15 @@ impl Ticket {
                 .map(|spec| (spec.peer, spec.addresses.clone()))
                 .collect(),
         };
+        let mut room = Zeroizing::new([0; TICKET_BYTES_MAX - 2 * secret_text::CHECK_BYTES]);
+        if *appendix != Appendix::default()
+            && let Ok(length) = postcard::to_slice(&body, &mut *room).map(|bytes| bytes.len())
+            && let (bytes, rest) = room.split_at_mut(length)
+            && let Ok(appendix) = postcard::to_slice(appendix, rest)
+        {
+            let text = secret_text::encode_with_appendix(TICKET_PREFIX, bytes, Some(&*appendix));
+            return Ok(text);
+        }
         write(TICKET_PREFIX, &body)
     }
 
@@ -306,12 +338,45 @@ mod tests {
 
         let ticket = ticket(&["192.168.1.4:4001"]);
         for (spelling, expected) in [("HoMe", "HoMe"), ("Your Bank", "home")] {
-            let text = ticket.encode_spelled(spelling, false).expect("a ticket");
+            let text = ticket.encode_spelled(spelling, &titled("The Satos"), false);
+            let text = text.expect("a ticket");
             let parsed = Ticket::parse_spelled(&text, false);
             assert_eq!(parsed, Ok((ticket.clone(), expected.to_owned())));
             let released: Released = read(SecretKind::Ticket, &text).expect("readable");
             assert_eq!(released.2, ticket.name);
         }
+    }
+
+    fn titled(title: &str) -> Appendix {
+        Appendix {
+            title: Some(title.to_owned()),
+        }
+    }
+
+    #[test]
+    fn an_appendix_reads_back_and_a_wrong_one_spoils_no_ticket() {
+        let ticket = ticket(&["192.168.1.4:4001"]);
+        let bare = text(&ticket);
+        let encode = |title: &str| {
+            let text = ticket.encode_spelled("home", &titled(title), false);
+            text.expect("a ticket").to_string()
+        };
+        let text = encode("佐藤家");
+        assert!(text.starts_with(&bare));
+        for form in [text.to_uppercase(), format!("Come: <{text}> and write")] {
+            assert_eq!(Appendix::parse(&form), titled("佐藤家"), "{form}");
+        }
+        assert_eq!(SecretKind::redact(&format!("{text} ok"), "-"), "- ok");
+        for at in bare.len()..text.len() {
+            let other = if &text[at..=at] == "a" { "b" } else { "a" };
+            let changed = format!("{}{other}{}", &text[..at], &text[at + 1..]);
+            for wrong in [&changed, &text[..at]] {
+                assert_eq!(Appendix::parse(wrong), Appendix::default(), "{wrong}");
+                assert_eq!(Ticket::parse(wrong, false), Ok(ticket.clone()));
+            }
+        }
+        assert_eq!(Appendix::parse(&encode("a\u{1b}[2J")), Appendix::default());
+        assert_eq!(encode(&"a".repeat(TICKET_BYTES_MAX)), bare);
     }
 
     #[test]
@@ -380,6 +445,7 @@ mod tests {
             bytes in prop_oneof![vec(any::<u8>(), 0..300), vec(0..2_u8, 0..5)],
         ) {
             prop_assert!(Ticket::parse(&text, false).is_err());
+            prop_assert_eq!(Appendix::parse(&text), Appendix::default());
             // With the right hash, so that the fields are read.
             let start = [&[1; 64][..], &[4], b"home", &[3; 32]].concat();
             for body in [bytes.clone(), [start, bytes].concat()] {

@@ -115,11 +115,22 @@ pub fn ticket(ticket: &TicketPreview, now: UnixMs) -> String {
          {end}\n\
          照合ワード: {words}\n\
          招待した人に照合ワードを尋ねてください。違っていたら参加しないでください。",
-        topic = text::one_line(ticket.spelling.as_deref().unwrap_or(ticket.topic.as_str())),
+        topic = with_title(
+            ticket.spelling.as_deref().unwrap_or(ticket.topic.as_str()),
+            ticket.title.as_deref()
+        ),
         by = by,
         end = end,
         words = super::safety_words(&ticket.words)
     )
+}
+
+/// The name of the topic in an invite, which commands need, and behind it its title.
+pub(super) fn with_title(name: &str, title: Option<&str>) -> String {
+    match title {
+        Some(title) => text::one_line(&format!("{name} ({title})")),
+        None => text::one_line(name),
+    }
 }
 
 /// What happened to a member, for those who know them by name or key.
@@ -305,7 +316,9 @@ impl<Tz: TimeZone> Render<Tz> {
             [
                 invite.id.short(),
                 self.who(&invite.by),
-                if invite.once {
+                if let Some(person) = &invite.to {
+                    self.who(person)
+                } else if invite.once {
                     say!("one person", "一人")
                 } else {
                     say!("everybody with the invite", "招待を持つ全員")
@@ -524,6 +537,7 @@ mod tests {
         let preview = TicketPreview {
             topic: "family".parse().expect("a name"),
             spelling: None,
+            title: Some("The Satos".to_owned()),
             inviter: ken().pubkey.into(),
             once: true,
             expires_at: None,
@@ -531,6 +545,7 @@ mod tests {
             replaces: None,
         };
         let shown = ticket(&preview, UnixMs(0));
+        assert!(shown.contains("#family (The Satos)"), "{shown}");
         let key = ken().pubkey.npub();
         let expected =
             format!("from the account with the public key {key}\nThe invite gives no name.");
@@ -580,6 +595,7 @@ mod tests {
             once: true,
             expires_at: None,
             used_by: vec![ken()],
+            to: None,
             label: Some("for\u{1b}[2J Ken".to_owned()),
             words: None,
             is_closed: true,

@@ -230,7 +230,10 @@ impl<Tz: TimeZone> Render<Tz> {
                     "{who} invites you to the private topic #{name}, through #{topic}.",
                     "{who} さんから非公開トピック #{name} への招待（#{topic} 経由）。",
                     who = who,
-                    name = name,
+                    name = super::private::with_title(
+                        name.as_str(),
+                        request.invited_to_title.as_deref()
+                    ),
                     topic = request.topic
                 ),
                 flags.command(&format!("topic accept --request {id}")),
@@ -419,6 +422,7 @@ mod tests {
             topic: topic().name,
             topic_id: topic().id,
             invited_to: None,
+            invited_to_title: None,
             at: UnixMs(0),
             expires_at: UnixMs(1),
             is_known: true,

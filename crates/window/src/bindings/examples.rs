@@ -515,6 +515,7 @@ fn requests() -> Vec<RequestView> {
         invited_to: invited_to.map(|name| name.parse().expect("a name")),
         at: AT,
         expires_at: AT,
+        invited_to_title: invited_to.map(|_| "A title".to_owned()),
         is_known: invited_to.is_none(),
         anew_words: invited_to.is_none().then(|| "one two".to_owned()),
         message: None,
@@ -710,6 +711,7 @@ fn posts() -> Posts {
 
 fn claims() -> TicketPreview {
     TicketPreview {
+        title: Some("A title".to_owned()),
         topic: "lobby".parse().expect("a name"),
         spelling: Some("Lobby".to_owned()),
         inviter: author(None),
@@ -731,6 +733,7 @@ fn invites() -> Vec<InviteView> {
         once,
         expires_at: once.then_some(AT),
         used_by: vec![author(None)],
+        to: once.then(|| author(None)),
         label: once.then(|| "for Oma".to_owned()),
         words: (!once).then(|| "heron weir lamp plum kite".to_owned()),
         is_closed: once,
@@ -875,6 +878,7 @@ fn persons() -> Vec<PersonView> {
         topics: vec!["lobby".parse().expect("a name")],
         topic_ids: vec![TopicId([3; 32])],
         is_muted: about.is_some(),
+        is_unreachable: about.is_some(),
     };
     vec![person(None), person(Some("words"))]
 }

@@ -42,6 +42,11 @@ problems! {
         TalkNotOpen { lines: usize, chars: usize } => Refused,
             "until this direct message opens, you can send {lines} messages of up to {chars} characters, without files, replies or quotes",
             "このダイレクトメッセージが始まるまでに送れるのは、{chars} 文字までのメッセージ {lines} 件です。ファイル、返信、引用は送れません";
+        TalkIsOver { talk: TopicName } => Refused,
+            "the direct message {talk} is over: one of you has left it, or somebody else has used its invite",
+            "ダイレクトメッセージ {talk} は終わっています。どちらかが退出したか、別の人が招待を使いました",
+            remedy = TalkRemedy::BeginTalk,
+            note = ("nothing was sent", "何も送っていません");
         NotesAreNotSafe => Refused,
             "a lost device can still read your notes; first remove it on a full device",
             "なくしたデバイスがまだメモを読めます。先に全機能のデバイスでそのデバイスを外してください";

@@ -21,7 +21,7 @@ use futures_util::{
     StreamExt as _,
     stream::{self, BoxStream},
 };
-use kukuri_domain::{AuthorId, EventId, TopicId, TopicRef, UnixMs};
+use kukuri_domain::{AuthorId, EventId, TopicId, TopicRef, UnixMs, circle::CircleRole};
 use tokio::time::{Instant, timeout_at};
 
 #[cfg(doc)]
@@ -353,6 +353,7 @@ impl Watcher {
         let posts = earlier.split_off(earlier.len().saturating_sub(REPORTED_MAX));
         self.reported.insert(topic_id, Reported { shown, posts });
         let mark = mark_of(&self.client, &view.post.author).await;
+        let mark = adjust_for_role(mark, view.post.role);
         // Leave out the text of a disappearing message. The system would keep the notification after the post is gone.
         let lasting = view.post.expires_at.is_none().then_some(&view.post);
         Some(Notice {
@@ -485,6 +486,8 @@ impl Watcher {
             .into_iter()
             .find(|one| one.author.pubkey == request.by.pubkey);
         let mark = mark_of(&self.client, &request.by).await;
+        let mark = adjust_for_role(mark, request.role);
+        let name = request.invited_to.as_ref().unwrap_or(&request.topic);
         let text = request.message.as_ref().map(|it| one_line(&it.text));
         self.ready.push_back(Alert::Notice(Notice {
             kind: match request.invited_to {
@@ -496,11 +499,7 @@ impl Watcher {
             mark,
             pubkey: request.by.pubkey,
             topic_id: request.topic_id,
-            topic: request
-                .invited_to
-                .as_ref()
-                .unwrap_or(&request.topic)
-                .to_string(),
+            topic: one_line(request.invited_to_title.as_deref().unwrap_or(name.as_str())),
             post: None,
             text: text.filter(|line| !line.is_empty()),
             files: Vec::new(),
@@ -540,6 +539,19 @@ async fn mark_of(client: &Client, author: &AuthorView) -> NameMark {
     let marks = client.name_marks(vec![author.clone()]).await;
     let mark = marks.ok().and_then(|marks| marks.first().copied());
     mark.unwrap_or(NameMark::Namesake)
+}
+
+/// Takes the warning "Stranger" from the people of the community in which they write. Anybody else who takes a
+/// moderator's name is marked as a lookalike, so a moderator needs no mark. An approved person keeps their key.
+fn adjust_for_role(mark: NameMark, role: Option<CircleRole>) -> NameMark {
+    match (mark, role) {
+        (NameMark::Stranger, Some(CircleRole::Host)) => NameMark::Plain,
+        (
+            NameMark::Stranger | NameMark::StrangerWithNamesake,
+            Some(CircleRole::Host | CircleRole::Member),
+        ) => NameMark::Namesake,
+        _ => mark,
+    }
 }
 
 fn shown_name(author: &AuthorView, nickname: Option<String>) -> String {

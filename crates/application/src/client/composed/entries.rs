@@ -71,6 +71,7 @@ impl Client {
             prefix: prefix.to_owned(),
             after,
             limit: PAGE_ENTRIES_MAX,
+            containing: String::new(),
         };
         self.entries(&query).await
     }

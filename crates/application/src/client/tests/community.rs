@@ -13,7 +13,7 @@ use kukuri_domain::{
 use super::*;
 use crate::{
     client::{FindQuery, NodeEvents, Scope},
-    views::{CommunityView, TopicEvent},
+    views::{CommunityView, NameMark, TopicEvent},
 };
 
 impl Device {
@@ -495,4 +495,21 @@ async fn an_export_has_no_hidden_post_and_of_newcomers_only_the_reader() {
     assert_eq!(export.texts("messages.jsonl"), ["sorry", "may I"]);
     assert!(export.text("index.html").contains("a moderator has hidden"));
     assert!(!export.all_text().contains("xyzzy"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_notification_calls_no_moderator_or_approved_person_a_stranger() {
+    let hub = Hub::new();
+    let [aya, ken, yui] = founded(&hub).await;
+    for device in [&ken, &yui] {
+        aya.label(Word::Welcome, device).await.expect("welcomed");
+    }
+    let mut alerts = yui.client.alerts().await.expect("a node");
+    heard(&mut alerts).await;
+    for (author, mark) in [(&aya, NameMark::Plain), (&ken, NameMark::Namesake)] {
+        author.post("lobby", "@Yui a heron").await;
+        settle().await;
+        let (notices, _) = heard(&mut alerts).await;
+        assert_eq!(Vec::from_iter(notices.iter().map(|it| it.mark)), [mark]);
+    }
 }

@@ -315,3 +315,31 @@ async fn the_view_of_a_titled_topic_reads_nothing_for_the_description_of_another
     described.expect("set");
     assert_eq!(count_reads().await, before);
 }
+
+#[tokio::test(start_paused = true)]
+async fn an_invite_names_the_title_and_the_list_says_to_whom_it_was_sent() {
+    let hub = Hub::new();
+    let [aya, ken, _yui] = three(&hub).await;
+    aya.found_family(&[]).await;
+    aya.set_title(FAMILY, TITLE).await;
+    let invite = aya.client.invite(name(FAMILY), true, None).await;
+    let ticket = invite.expect("invited").ticket;
+    let preview = ken.client.preview_ticket(&ticket).await.expect("read");
+    assert_eq!(preview.title.as_deref(), Some(TITLE));
+
+    let mut alerts = ken.client.alerts().await.expect("a node");
+    let invited = aya.client.invite_person(name(FAMILY), ken.client.author());
+    invited.await.expect("invited");
+    settle().await;
+    let request = ken.client.requests().await.expect("read").remove(0);
+    assert_eq!(request.invited_to_title.as_deref(), Some(TITLE));
+    assert_eq!(heard(&mut alerts).await.0[0].topic, TITLE);
+    let invites = aya.client.invites(name(FAMILY)).await.expect("read");
+    let to = Vec::from_iter(invites.into_iter().map(|it| it.to.and_then(|to| to.name)));
+    assert_eq!(to, [None, Some("Ken".to_owned())]);
+
+    let accepted = ken.client.accept_request(request.id, None).await;
+    accepted.expect("accepted");
+    settle().await;
+    assert_eq!(ken.shown_title(FAMILY).await, TITLE);
+}

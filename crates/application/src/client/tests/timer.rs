@@ -89,6 +89,7 @@ async fn a_post_gets_the_timer_that_its_writer_knows_and_passes_its_end_on() {
         prefix: String::new(),
         after: None,
         limit: 9,
+        containing: String::new(),
     };
     assert_eq!(ken.client.entries(query).await.expect("listed").entries, []);
 }

@@ -21,6 +21,10 @@ use crate::{
 /// The prefix of the keys, which go on with the topic and the invited person.
 const SENT: RecordKey<SentRequest> = record_key("sent/");
 
+/// The prefix of the entry that names the person to whom this device has sent an invite; the invite's key follows. It
+/// lasts as long as the invite, whereas a [`SentRequest`] goes when the invite has arrived.
+pub(crate) const INVITED: RecordKey<AuthorId> = record_key("invited/").expendable();
+
 /// A request to one person to join a talk or another private topic.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct SentRequest {

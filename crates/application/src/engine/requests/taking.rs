@@ -7,7 +7,7 @@ use kukuri_domain::{
     AuthorId, EventId, SignedEvent, TopicId, TopicKeys, UnixMs,
     event::Meaning,
     limits::{EVENT_FUTURE_MS_MAX, INVITATION_MS},
-    roster::Ticket,
+    roster::{Appendix, Ticket},
     topic::Visibility,
 };
 use kukuri_protocol::json::record_key;
@@ -116,9 +116,9 @@ impl LocalEntries {
     ) -> Option<ReceivedRequest> {
         let by = event.author();
         let me = self.identity.author();
-        let (ticket, until) = self.unseal(event, INVITATION_MS, now).await?;
+        let (text, until) = self.unseal(event, INVITATION_MS, now).await?;
         // Allow loopback addresses here. The ticket is parsed again, with that check, when the user accepts.
-        let ticket = Ticket::parse(&ticket, true).ok()?;
+        let ticket = Ticket::parse(&text, true).ok()?;
         let invited = ticket.name.invited_to_talk();
         if ticket.inviter != by
             || ticket.name.is_of_devices()
@@ -133,6 +133,7 @@ impl LocalEntries {
             group: EventId(ticket.group.0),
             invite: Some(ticket.secret.key()),
             name: ticket.name,
+            title: Appendix::parse(&text).title.filter(|_| invited.is_none()),
             at: now,
             until,
             is_known: false,

@@ -6,7 +6,7 @@
 
 use kukuri_domain::{
     TopicName, TopicRef, UnixMs,
-    roster::{Act, Ticket},
+    roster::{Act, Statement, Ticket},
 };
 use kukuri_protocol::{
     json::record_key,
@@ -20,6 +20,7 @@ use crate::{
         add_addresses, is_on_loopback,
         local::LocalReader,
         members,
+        requests::INVITED,
         talks::all_talks,
         topic_names::{naming, naming_of_founded},
     },
@@ -29,7 +30,7 @@ use crate::{
         context::{Local, Running, apart, safety_words},
         lookup::{people::NameCache, rosters::group_of},
     },
-    views::{InviteView, TicketView, TopicView},
+    views::{AuthorView, InviteView, TicketView, TopicView},
 };
 
 /// The prefix of the record with the safety words of an invite that this device made; the invite's id follows.
@@ -46,7 +47,8 @@ impl Local {
         topic: &TopicRef,
         all: bool,
     ) -> Result<Vec<InviteView>, Failure> {
-        let mut invites = members::invites(&self.find_readable_roster(topic).await?.1);
+        let roster = self.find_readable_roster(topic).await?.1;
+        let mut invites = members::invites(&roster);
         let mut names = NameCache::of(self.stored());
         invites.retain(|invite| all || !invite.is_closed);
         let preferences = self.stored().preferences().await?;
@@ -56,8 +58,12 @@ impl Local {
             if !invite.is_closed {
                 invite.words = local.get(WORDS.join(invite.id)).await?;
             }
+            let statement = roster.log.as_ref().and_then(|log| log.get(invite.id));
+            if let Some(Act::Invite { key, .. }) = statement.map(Statement::act) {
+                invite.to = local.get(INVITED.join(key)).await?.map(AuthorView::from);
+            }
             names.fill(&mut invite.by).await?;
-            for author in &mut invite.used_by {
+            for author in invite.used_by.iter_mut().chain(&mut invite.to) {
                 names.fill(author).await?;
             }
         }
@@ -144,7 +150,8 @@ impl Running {
             .stored
             .spell_name(topic.keys().id, &ticket.name)
             .await?;
-        let text = ticket.encode_spelled(&spelling, is_on_loopback)?;
+        let appendix = topic.build_appendix().await?;
+        let text = ticket.encode_spelled(&spelling, &appendix, is_on_loopback)?;
         Ok(TicketView {
             ticket: text.as_str().to_owned(),
             id,

@@ -103,6 +103,8 @@ impl Stored {
             return Ok(Vec::new());
         }
         posts.sort_by_key(|post| post.event.order());
+        self.add_roles(&source, &mut Vec::from_iter(&mut posts))
+            .await?;
         let view = self.describe_topics(vec![joined.clone()]).await?.remove(0);
         let names = preferences.names().await?;
         let ids = posts.iter().map(|post| post.event.id()).collect();

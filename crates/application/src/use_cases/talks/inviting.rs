@@ -22,7 +22,7 @@ use crate::{
     catalogue::problems::TalkProblem,
     engine::{
         TopicHandle, add_addresses, is_on_loopback,
-        requests::{Attempt, SentRequest},
+        requests::{Attempt, INVITED, SentRequest},
         talks::all_talks,
         topic_names::Naming,
     },
@@ -165,8 +165,19 @@ impl Talks {
         let is_on_loopback = is_on_loopback(network).await;
         // Add the network addresses at which the invited person can reach the devices that the ticket names.
         add_addresses(network, &mut ticket.peers, is_on_loopback).await;
-        let invite = Some(ticket.secret.key());
-        let ticket = ticket.encode(is_on_loopback)?;
+        let key = ticket.secret.key();
+        let invite = Some(key);
+        // A talk has no title, and no list of invites.
+        let ticket = if ticket.name.invited_to_talk().is_some() {
+            ticket.encode(is_on_loopback)?
+        } else {
+            let local = self.local();
+            local
+                .set(INVITED.join(key), Some(&person), Some(until))
+                .await?;
+            let appendix = topic.build_appendix().await?;
+            ticket.encode_spelled(ticket.name.as_str(), &appendix, is_on_loopback)?
+        };
         let posted = first.topic.send_invite(person, &ticket, until).await?;
         let mut events = vec![(first.topic.keys().id, posted.id)];
         for other in others {

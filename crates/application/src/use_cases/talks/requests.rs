@@ -185,6 +185,7 @@ impl Stored {
                 topic: through.name.clone(),
                 topic_id: through.id,
                 invited_to: (!received.is_talk()).then(|| received.name.clone()),
+                invited_to_title: received.title.clone(),
                 at: received.at,
                 expires_at: received.until,
                 is_known: received.is_known,

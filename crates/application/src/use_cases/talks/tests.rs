@@ -522,6 +522,8 @@ async fn a_talk_that_one_has_left_is_over_and_either_can_begin_anew() {
         bob.client.leave(name("@ann")).await.expect("left");
         let is_over = async || ann.only_talk().await.1.is_over.then_some(());
         eventually("ann sees that it is over", is_over).await;
+        let refused = ann.client.post(name("@bob"), "to nobody").await.err();
+        assert_eq!(refused.map(|failure| failure.code), Some(Code::Refused));
 
         let (asker, asked) = if leaver_asks {
             (&bob, &ann)
@@ -557,7 +559,13 @@ async fn a_talk_that_is_over_stays_joined_if_no_request_can_be_sent() {
     let old = begin_talk(&ann, &bob).await;
     bob.client.leave(name("@ann")).await.expect("left");
     sleep(SETTLE).await;
+    let is_unreachable = async || {
+        let person = ann.client.person(bob.client.author()).await;
+        person.expect("read").is_unreachable
+    };
+    assert!(!is_unreachable().await);
     ann.client.leave(lobby()).await.expect("left");
+    assert!(is_unreachable().await);
     let refused = ann.client.talk(bob.client.author()).await.err();
     assert_eq!(refused.map(|failure| failure.code), Some(Code::NotFound));
     assert_eq!(ann.only_talk().await.0, old);

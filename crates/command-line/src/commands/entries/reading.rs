@@ -160,6 +160,7 @@ impl KvTopic<'_> {
             prefix: page.prefix,
             after: page.after.as_deref().map(key_of).transpose()?,
             limit: page.limit.unwrap_or(TERMINAL_ENTRIES),
+            containing: String::new(),
         };
         let wants_all = page.limit.is_none() && !console.is_terminal;
         let page = match trust {

@@ -219,6 +219,7 @@ async fn ask_about_entries(client: &Client) -> Result<(), Failure> {
             prefix: prefix.to_owned(),
             after,
             limit: 1,
+            containing: String::new(),
         };
         client.entries(&query).await?;
     }

@@ -186,3 +186,24 @@ async fn no_answer_event_or_notification_has_a_word_of_a_hidden_person() {
     let offline = yui.profile.offline().in_scope(Scope::Circle);
     assert_eq!(methods_with_mark(&offline, &values).await, [""; 0]);
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_key_that_a_hidden_person_wrote_last_is_empty_for_a_writer_too() {
+    let hub = Hub::new();
+    let [aya, ken, yui] = founded(&hub).await;
+    let write = async |client: &Client, key: &str| {
+        let writes = [json!({ "key": key, "value": "mine", "only_if": "absent" })];
+        let write = json!({ "kv.write": { "topic": "lobby", "writes": writes } });
+        let written = client.call(serde_json::from_value(write).expect("a request"));
+        written.await.map(drop).map_err(|failure| failure.code)
+    };
+    assert_eq!(write(&ken.client, "his").await, Ok(()));
+    assert_eq!(write(&yui.client, "hers").await, Ok(()));
+    aya.label(Word::Hide, &ken).await.expect("hidden");
+
+    // A script sees his value, and every reader sees hers.
+    assert_eq!(write(&aya.client, "his").await, Err(Code::Conflict));
+    assert_eq!(write(&aya.reader(), "hers").await, Err(Code::Conflict));
+    assert_eq!(write(&aya.reader(), "his").await, Ok(()));
+    assert_eq!(write(&aya.reader(), "his").await, Err(Code::Conflict));
+}

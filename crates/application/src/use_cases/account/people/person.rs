@@ -33,7 +33,10 @@ impl Running {
                 topics.push((topic.name(), topic.keys().id));
             }
         }
-        self.stored.build_person_view(author, topics).await
+        Ok(PersonView {
+            is_unreachable: !self.talks.can_reach(author).await?,
+            ..self.stored.build_person_view(author, topics).await?
+        })
     }
 
     /// Whether a person belongs to a topic.
@@ -80,6 +83,7 @@ impl Stored {
             topics,
             topic_ids,
             is_muted: self.store.muted().await?.contains(&author),
+            is_unreachable: false,
         })
     }
 }

@@ -5,6 +5,7 @@
 //!
 //! - The *notes* are the user's private topic with themselves, `@me`. Nothing may be written there while a thief can
 //!   read it.
+//! - A direct message that is over takes no message, because the other person would never get it.
 //! - If the topic has a timer for disappearing messages, the message expires by it.
 //! - A user who has accepted a direct message cannot post there until the other person's device has let theirs in. What
 //!   they write meanwhile is kept on this device as an *unsent* message, and is posted later.
@@ -73,6 +74,7 @@ impl Running {
         // This fails if a thief may read what is written there, as in a topic that its owner has replaced after a
         // theft.
         let topic = &self.resolve_writable(topic).await?;
+        self.talks.refuse_ended(topic).await?;
         let draft = build_draft(topic)?;
         let referenced = draft.reply_to.or(draft.quoted.map(|it| it.event.id()));
         // A topic also shows the posts of the earlier topics that it has replaced. Refuse a reply to or a quote of such

@@ -67,6 +67,7 @@ impl Running {
         content: &str,
     ) -> Result<SentView, Failure> {
         let topic = self.resolve_writable(topic).await?;
+        self.talks.refuse_ended(&topic).await?;
         self.stored.refuse_earlier(&topic, to).await?;
         let Posted { id, state, .. } = topic.react(to, content).await?;
         Ok(SentView { id, state })

@@ -38,6 +38,7 @@ impl Device {
             prefix: String::new(),
             after: None,
             limit: 100,
+            containing: String::new(),
         };
         let entries = self.client.entries(query).await.expect("listed").entries;
         let pair = |entry: &EntryView| {
