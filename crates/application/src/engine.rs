@@ -19,7 +19,6 @@
 
 mod actor;
 mod addresses;
-mod appendix;
 pub(crate) mod approvals;
 mod attempts;
 mod audience;
@@ -64,8 +63,10 @@ mod tasks;
 #[cfg(test)]
 mod tests;
 mod timers;
+mod title;
 mod topic;
 pub mod topic_names;
+pub(crate) mod unsent;
 mod value_erasure;
 
 use std::{

@@ -27,6 +27,7 @@ mod entries;
 mod export;
 mod files;
 mod inbox;
+mod joining;
 mod json;
 mod machines;
 mod mailbox;
@@ -90,6 +91,7 @@ pub use inbox::{
     FirstLine, FirstMessage, FoundedView, Hold, InboxItemView, InvitedView, RequestView,
     SentRequestView, TalkView,
 };
+pub use joining::{InviteNewsView, JoiningView};
 pub use kukuri_ports::{DhtView, DiscoveryView, MdnsView, RelayView, TrafficView};
 pub use kukuri_protocol::{
     discovery::{AttemptResult, AttemptView, SourceReasons, SourceState, SourceView},
@@ -881,6 +883,14 @@ pub struct TopicView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub standing: Option<Standing>,
+    /// The wait of this device after it has accepted an invite. A direct message has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub joining: Option<Box<JoiningView>>,
+    /// What has become of the topic's invites, if the user has to know anything.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub invite_news: Option<Box<InviteNewsView>>,
     /// The other person and the state of the conversation, if it is a direct message.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]

@@ -1078,7 +1078,7 @@ pub use groups::grouped_command;
 pub use guesses::guess;
 pub use help::{help_text, in_users_language, wrong_usage_failure, wrong_usage_text};
 pub use identity::{ExportArgs, IdentityArgs, IdentityCommand, ImportArgs, NameArgs};
-pub use mailbox::MailboxArgs;
+pub use mailbox::{MailboxArgs, MailboxChoice};
 pub use messages::{ForwardArgs, NoteArgs, PinArgs};
 pub use quotes::QuoteArgs;
 pub use shared_texts::SharedTextArgs;

@@ -5,6 +5,7 @@
 //! function of the set of statements: no server, no order of arrival and no clock plays a part. Must
 //! never read the time of a statement in a rule.
 
+mod appendix;
 mod call;
 mod graph;
 mod join;
@@ -33,6 +34,7 @@ pub use crate::{
         OWNER_KEY_PREFIX, PAIRING_PREFIX, SECRET_TEXT_BYTES_MAX, SecretKind, TICKET_PREFIX,
     },
 };
+pub use appendix::Appendix;
 pub use call::Call;
 pub use join::{CLAIM_KIND, Claim, Join, KeySignature};
 pub use key_request::{KEY_REQUEST_KIND, KeyRequest};
@@ -41,10 +43,10 @@ pub use owner_key::{OwnerKey, OwnerKeyError, WayBack};
 pub use pairing::PairingTicket;
 pub use secret::{ContentKey, EpochKeys, EpochSecret, RecognitionKey};
 pub use shared_secret::{SHARED_SECRET_FOUNDED_AT, SharedSecretError};
-pub use signing::{InviteSecret, MemberSecret, OwnerSecret};
+pub use signing::{InviteSecret, MemberSecret, OwnerSecret, RequestSecret};
 pub use state::{GoodEpoch, Member, MemberDevice, State};
 pub use statement::{Act, Statement, StatementError};
-pub use ticket::{Appendix, LINK_SCHEME, Ticket, TicketError};
+pub use ticket::{LINK_SCHEME, ReadTicket, Ticket, TicketError};
 pub use words::{SafetyWords, TypedWords, safety_word, safety_word_reading};
 
 /// The key that signed a statement (BIP-340, x only): the owner key, a member key or a device key.

@@ -68,8 +68,10 @@ impl SecretKind {
             let Some(bytes) = secret.decode() else {
                 return redacted;
             };
-            let appendix_len = secret.decode_appendix(&bytes).map(|it| chars_of(&it));
-            let data_len = chars_of(&bytes) + appendix_len.unwrap_or(0);
+            let mut data_len = text_len(&bytes);
+            if let Rest::Appendix(appendix) = secret.decode_rest(&bytes) {
+                data_len += text_len(&appendix);
+            }
             kept_from = spans[secret.at + secret.kind.prefix().len() + data_len - 1].end;
         }
         redacted + &text[kept_from..]
@@ -120,25 +122,35 @@ pub(crate) enum FindError {
     OtherKind(SecretKind),
 }
 
-/// Writes bytes as text.
-pub(crate) fn encode(prefix: &str, bytes: &[u8]) -> Zeroizing<String> {
-    encode_with_appendix(prefix, bytes, None)
+/// What follows a secret in a text. If a secret stands there twice, the greatest counts.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Rest {
+    /// Nothing, or other words after a gap.
+    Nothing,
+    /// Further characters without a gap, in which no checksum matches.
+    Damaged,
+    /// Bytes with a checksum of their own, which covers the secret too.
+    Appendix(Vec<u8>),
 }
 
-/// Writes bytes as text, and behind them an *appendix*, which has a checksum of its own over both. [`find`] stops at
-/// the first checksum, so a reader that knows no appendix gets the same secret.
-pub(crate) fn encode_with_appendix(
+/// Writes bytes as text.
+pub(crate) fn encode(prefix: &str, bytes: &[u8]) -> Zeroizing<String> {
+    encode_with(prefix, bytes, None)
+}
+
+/// Writes bytes as text, followed by an [appendix](Rest::Appendix).
+pub(crate) fn encode_with(
     prefix: &str,
     bytes: &[u8],
     appendix: Option<&[u8]>,
 ) -> Zeroizing<String> {
-    let parts = [Some(bytes), appendix].into_iter().flatten();
+    let parts = || [bytes].into_iter().chain(appendix);
     // Room for all at once: a growing buffer would leave copies of the secret behind.
-    let length = prefix.len() + parts.clone().map(chars_of).sum::<usize>();
+    let length = prefix.len() + parts().map(text_len).sum::<usize>();
     let mut text = Zeroizing::new(String::with_capacity(length));
     text.push_str(prefix);
     let mut hasher = blake3::Hasher::new();
-    for part in parts {
+    for part in parts() {
         let hash = hasher.update(part).finalize();
         let checked = Zeroizing::new([part, &hash.as_bytes()[..CHECK_BYTES]].concat());
         BASE32_NOPAD.encode_append(&checked, &mut text);
@@ -147,37 +159,34 @@ pub(crate) fn encode_with_appendix(
     text
 }
 
-/// Finds the appendix behind the first whole secret of a kind. A damaged appendix counts as none.
-pub(crate) fn find_appendix(kind: SecretKind, text: &str) -> Option<Zeroizing<Vec<u8>>> {
-    if text.len() > SECRET_TEXT_BYTES_MAX {
-        return None;
-    }
-    let letters = Letters::of(text);
-    let mut wanted = letters.candidates().filter(|found| found.kind == kind);
-    let (found, secret) = wanted.find_map(|found| found.decode().map(|secret| (found, secret)))?;
-    found.decode_appendix(&secret)
-}
-
-/// The number of characters that these bytes take together with their checksum.
-fn chars_of(bytes: &[u8]) -> usize {
-    BASE32_NOPAD.encode_len(bytes.len() + CHECK_BYTES)
-}
-
 /// Finds the one secret of a kind in a text and returns its bytes, without the checksum.
 pub(crate) fn find(kind: SecretKind, text: &str) -> Result<Zeroizing<Vec<u8>>, FindError> {
+    Ok(find_with_rest(kind, text)?.0)
+}
+
+/// Like [`find`], and also returns what follows the secret.
+pub(crate) fn find_with_rest(
+    kind: SecretKind,
+    text: &str,
+) -> Result<(Zeroizing<Vec<u8>>, Rest), FindError> {
     if text.len() > SECRET_TEXT_BYTES_MAX {
         return Err(FindError::TextTooLong);
     }
     let letters = Letters::of(text);
     let wanted = || letters.candidates().filter(|found| found.kind == kind);
-    let mut whole = wanted().filter_map(|found| found.decode());
+    let mut whole = wanted().filter_map(|found| {
+        let bytes = found.decode()?;
+        let rest = found.decode_rest(&bytes);
+        Some((bytes, rest))
+    });
     if let Some(first) = whole.next() {
         // A reply may quote the same secret again.
-        return if whole.all(|other| other == first) {
-            Ok(first)
-        } else {
-            Err(FindError::Several)
-        };
+        return whole.try_fold(first, |(bytes, rest), (other, its_rest)| {
+            let is_same = other == bytes;
+            is_same
+                .then(|| (bytes, rest.max(its_rest)))
+                .ok_or(FindError::Several)
+        });
     }
     if let Some(damaged) = wanted().find(Candidate::has_long_run) {
         return Err(if damaged.run_lengths().next() > Some(kind.chars_max()) {
@@ -269,33 +278,36 @@ impl Candidate<'_> {
         runs.map(<[bool]>::len)
     }
 
-    /// Decodes the shortest start of the data that ends in its own checksum.
     fn decode(&self) -> Option<Zeroizing<Vec<u8>>> {
-        self.decode_from(0, blake3::Hasher::new())
+        self.decode_after(&[], self.data)
     }
 
-    /// Decodes what follows `secret`, which [`decode`](Self::decode) has returned.
-    fn decode_appendix(&self, secret: &[u8]) -> Option<Zeroizing<Vec<u8>>> {
-        let mut hasher = blake3::Hasher::new();
-        hasher.update(secret);
-        self.decode_from(chars_of(secret), hasher)
+    /// Decodes what follows the secret `bytes`, which `decode` has returned.
+    fn decode_rest(&self, bytes: &[u8]) -> Rest {
+        let start = text_len(bytes);
+        match self.decode_after(bytes, &self.data[start..]) {
+            Some(appendix) => Rest::Appendix(appendix.to_vec()),
+            None if self.after_gap.get(start) == Some(&false) => Rest::Damaged,
+            None => Rest::Nothing,
+        }
     }
 
-    /// Decodes the data from `start` up to the first checksum. `hasher` has what else that checksum covers.
-    fn decode_from(&self, start: usize, mut hasher: blake3::Hasher) -> Option<Zeroizing<Vec<u8>>> {
-        let data = &self.data[start..];
+    /// Decodes the shortest start of `data` that ends in the checksum of `earlier` and itself.
+    fn decode_after(&self, earlier: &[u8], data: &[u8]) -> Option<Zeroizing<Vec<u8>>> {
         let data = &data[..data.len().min(self.kind.chars_max())];
         // Base32 of any length decodes once it is filled up to whole blocks.
         let mut blocks = Zeroizing::new(vec![b'A'; data.len().next_multiple_of(8)]);
         blocks[..data.len()].copy_from_slice(data);
         let bytes = Zeroizing::new(BASE32_NOPAD.decode(&blocks).ok()?);
+        let mut hasher = blake3::Hasher::new();
+        hasher.update(earlier);
         let length = bytes.windows(CHECK_BYTES).position(|check| {
             let is_end = hasher.finalize().as_bytes().starts_with(check);
             hasher.update(&check[..1]);
             is_end
         })?;
         // Decode again without the filling: the last character must be present and exact.
-        let exact = data.get(..BASE32_NOPAD.encode_len(length + CHECK_BYTES))?;
+        let exact = data.get(..text_len(&bytes[..length]))?;
         let mut bytes = Zeroizing::new(BASE32_NOPAD.decode(exact).ok()?);
         bytes.truncate(length);
         Some(bytes)
@@ -317,6 +329,11 @@ fn ascii_alphanumeric(c: char) -> Option<u8> {
         _ => u32::from(c),
     };
     u8::try_from(narrow).ok().filter(u8::is_ascii_alphanumeric)
+}
+
+/// The number of characters that bytes take with their checksum.
+fn text_len(bytes: &[u8]) -> usize {
+    BASE32_NOPAD.encode_len(bytes.len() + CHECK_BYTES)
 }
 
 #[cfg(test)]

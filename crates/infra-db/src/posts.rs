@@ -240,6 +240,9 @@ pub(crate) const PROFILE: &str = "
 pub(crate) const PROFILE_IN: &str = "
     SELECT name, about, at FROM profiles WHERE author = ?1 AND topic = ?2";
 
+pub(crate) const PROFILE_EVENT: &str = "
+    SELECT e.* FROM profiles p CROSS JOIN events e ON e.id = p.id WHERE p.author = ?1 AND p.topic = ?2";
+
 pub(crate) const ALL_NAMES: &str = "
     SELECT p.author, p.name FROM profiles p INDEXED BY profiles_by_time
     WHERE p.at >= 0 AND p.name <> ''

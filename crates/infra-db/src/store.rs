@@ -75,6 +75,7 @@ mod tests {
             edits::EDITS_OF,
             posts::PROFILE,
             posts::PROFILE_IN,
+            posts::PROFILE_EVENT,
             posts::ALL_NAMES,
             entries::PAGE,
             entries::WINNERS,

@@ -10,6 +10,8 @@
 //! 5. It overwrites the parcels that differ from that (`packing`), as fast as the `budget` allows.
 //! 6. It counts a parcel only when the relay has given it back (`connection`), and tells the user no more (`status`).
 //!
+//! It also carries the `requests` of newcomers, and tells the membership when it may admit them.
+//!
 //! `link` pauses after a relay's failures, and a new relay must pass the `trial`.
 //!
 //! Must never do I/O, read a clock or hold a key.
@@ -21,6 +23,7 @@ mod io;
 mod link;
 mod packing;
 mod replica;
+mod requests;
 mod status;
 mod topic;
 mod trial;
@@ -43,10 +46,11 @@ use topic::Topic;
 
 pub use connection::ANSWER_MS;
 pub use io::{
-    Choice, ConnectionId, Effect, Input, Job, Mail, Parcel, Role, Snapshot, TopicInput,
+    Choice, ConnectionId, Effect, Findings, Input, Job, Mail, Parcel, Role, Snapshot, TopicInput,
     UnsealedParcel,
 };
 pub use link::Outcome;
+pub use requests::RequestState;
 pub use status::{Evidence, RelayState, Status};
 pub use trial::Trial;
 pub use wanted::{Pause, loaded_times};
@@ -211,7 +215,9 @@ impl Mailboxes {
         match (self.topics.get_mut(&sealing.topic), parcel) {
             (Some(topic), None) => topic.retry_later(now),
             (Some(topic), Some(parcel)) if topic.version() == sealing.version => {
-                if let Some(replica) = topic.replicas.get_mut(url) {
+                if let Some(replica) = topic.replicas.get_mut(url)
+                    && sealing.parcel.invite.is_none()
+                {
                     replica.record_sent(sealing.parcel.label, parcel.id());
                 }
                 link.deposit(sealing, parcel, now);
@@ -263,7 +269,8 @@ impl Mailboxes {
                 self.effects.push(Effect::DotsChanged(*id, changes.dots));
             }
             if changes.was_read {
-                self.effects.push(Effect::Read(*id));
+                let is_in = topic.wanted.as_ref().is_some_and(|it| it.members.is_in);
+                self.effects.push(Effect::Read { topic: *id, is_in });
             }
             for url in topic.replicas.keys().filter(|_| changes.has_new_post) {
                 self.links
@@ -286,6 +293,11 @@ impl Mailboxes {
             .topics
             .values()
             .any(|it| it.is_awaited(&self.links, now));
+        for topic in self.topics.values_mut().filter(|_| !is_reading) {
+            let job = topic.next_review(&self.links, now);
+            let group = topic.group();
+            self.effects.extend(job.map(|job| Effect::Job(group, job)));
+        }
         for url in &urls {
             if !is_reading || !Safeguard::ReadBeforeWriting.is_on() {
                 wakes.extend(self.write(url, now));

@@ -11,9 +11,10 @@
 //! epochs in use), `lots` (new epochs), `returning` (members whom gossip does not reach), `calling`
 //! and `callers` (members who have lost each other), `outbox` (changes that no member has
 //! confirmed), `unmet` (members who do not know this device), `comeback` (an owner's return),
-//! `closing` (used invites) and `refresh` (commands that wait for other members' logs).
+//! `closing` (used invites), `kept_invites` (invites that are in no log) and `refresh` (commands that
+//! wait for other members' logs).
 //!
-//! `admission` and `dismissal` answer peers. `commands`, `leaving` and `new_key` answer the user.
+//! `admission` and `dismissal` answer peers. `commands`, `removing`, `leaving` and `new_key` answer the user.
 //! `witnesses` finds out who has heard of a lost device, and `mailbox` merges what parcels bring.
 
 mod admission;
@@ -33,6 +34,7 @@ mod founding;
 mod inbox;
 mod invites;
 mod io;
+mod kept_invites;
 mod keys;
 mod leaving;
 mod ledger;
@@ -46,6 +48,7 @@ mod ownership;
 mod presence;
 mod records;
 mod refresh;
+mod removing;
 mod restoring;
 mod returning;
 mod seeking;
@@ -83,11 +86,13 @@ use entropy::Entropy;
 use epochs::Beginning;
 use following::Following;
 use founding::Claiming;
+use kept_invites::KeptInvites;
 use ledger::Ledger;
 use lots::Lots;
 use outbox::Outbox;
 use presence::Presence;
 use refresh::Refresh;
+use removing::Postponed;
 use returning::Returning;
 use seeking::Seeking;
 use tries::Tries;
@@ -102,12 +107,13 @@ pub use outbox::Unheard;
 pub use witnesses::WITNESSES;
 pub use witnesses::{UNHEARD_MS, Witnessed};
 
-pub use entering::awaited_inviter;
-pub use invites::{end_of, is_open_invite};
+pub use entering::{AwaitedInvite, awaited_inviter};
+pub use invites::{KEPT_END, end_of, is_open_invite};
 pub use io::{
     Answer, AskToken, Command, CommandToken, Done, Effect, Followed, Input, Me, News, Question,
     Refused, Way,
 };
+pub use kept_invites::{InviteNews, KeptInvite, MailboxInvites, OpenInvite, Review};
 pub use standing::Standing;
 
 /// One private topic.
@@ -120,6 +126,8 @@ pub struct Membership {
     state: State,
     /// The member keys that have left.
     departed: BTreeSet<MemberKey>,
+    /// The keys with which this device has joined by a kept invite, while the log lacks the end of their admission.
+    unadmitted: BTreeSet<MemberKey>,
     /// The events of all statements in the log.
     events: HashMap<EventId, VerifiedEvent>,
     /// The events of the statements that wait for their parents.
@@ -159,6 +167,8 @@ pub struct Membership {
     admission: Admission,
     dismissed: Dismissed,
     closing: Closing,
+    kept: KeptInvites,
+    postponed: Postponed,
     refreshes: Vec<Refresh>,
     /// The keys that are known to have exceeded their quota of statements.
     exceeding: BTreeSet<SignerKey>,
@@ -181,6 +191,7 @@ impl Membership {
             log: None,
             state: State::default(),
             departed: BTreeSet::new(),
+            unadmitted: BTreeSet::new(),
             events: HashMap::new(),
             early: HashMap::new(),
             fresh: Vec::new(),
@@ -210,6 +221,8 @@ impl Membership {
             admission: Admission::default(),
             dismissed: Dismissed::default(),
             closing: Closing::default(),
+            kept: KeptInvites::default(),
+            postponed: Postponed::default(),
             refreshes: Vec::new(),
             exceeding: BTreeSet::new(),
             has_left: false,
@@ -223,7 +236,6 @@ impl Membership {
     pub fn stored(me: Me, stored: StoredGroup, random: &SecretBytes) -> Option<Self> {
         let mut this = Self::new(me, stored.group, random);
         this.has_left = is_left(&stored);
-        this.entering = Entering::stored(&stored.records, me, stored.group);
         this.comeback = records::read(&stored.records, &comeback::COMEBACK);
         this.key_request = new_key::stored(&stored.records, me, stored.group);
         this.outbox = Outbox::stored(&stored.records);
@@ -231,6 +243,8 @@ impl Membership {
         this.unmet = unmet::stored(&stored.records);
         this.calling = Calling::stored(&stored.records);
         this.callers = Callers::stored(&stored.records);
+        this.postponed = Postponed::stored(&stored.records);
+        let mut tickets = BTreeMap::new();
         for secret in stored.secrets {
             let bytes = *secret.bytes.expose();
             match secret.name {
@@ -239,9 +253,13 @@ impl Membership {
                 }
                 GroupSecretName::Owner => this.owner = Some(OwnerSecret::new(bytes)?),
                 GroupSecretName::Member(_) => this.members.push(MemberSecret::new(bytes)?),
-                GroupSecretName::Ticket(_) => {}
+                GroupSecretName::Ticket(key) => {
+                    tickets.insert(key, secret.bytes);
+                }
             }
         }
+        this.entering = Entering::stored(&stored.records, &tickets, me, stored.group);
+        this.kept = KeptInvites::stored(&stored.records, &tickets);
         let events = stored.statements.into_iter();
         let events: Vec<VerifiedEvent> = events
             .map(|event| event.verify().ok())
@@ -268,6 +286,7 @@ impl Membership {
             .collect();
         let log = this.log.as_ref()?;
         (this.state, this.departed) = (log.state(), leaving::departed(log));
+        this.unadmitted = invites::list_unadmitted(log, me.device);
         this.was_in = this.is_in();
         this.remember_places();
         this.ledger.begin_with(&this.state.authors);
@@ -291,9 +310,15 @@ impl Membership {
                 ask,
                 peer,
                 question,
-            } => self.asked_by(ask, peer, question, now),
+            } => {
+                self.hurry_removals(peer, now);
+                self.asked_by(ask, peer, question, now);
+            }
             Input::Answered { ask, answer } => self.answered(ask, answer, now),
-            Input::NeighbourUp { epoch, peer } => self.neighbour_up(epoch, peer, now),
+            Input::NeighbourUp { epoch, peer } => {
+                self.hurry_removals(peer, now);
+                self.neighbour_up(epoch, peer, now);
+            }
             Input::NeighbourDown { epoch, peer } => self.presence.down(epoch, peer, now),
             Input::Candidate(peer) => self.candidate(peer),
             Input::Listed(peer) => self.listed(peer),
@@ -370,6 +395,7 @@ impl Membership {
             self.follow_epochs(now),
             self.draw_lot(now),
             self.close_invites(now),
+            self.check_kept(now),
         ];
         let fresh = mem::take(&mut self.fresh);
         if !fresh.is_empty() {
@@ -394,11 +420,12 @@ impl Membership {
         }
     }
 
-    /// Returns this device's grants of access, except those from keys that have left.
+    /// Returns this device's grants of access, except those from keys that have left or are not admitted.
     fn own_places(&self) -> impl Iterator<Item = &MemberDevice> {
         self.state.places.iter().filter(|place| {
             (place.device, place.endpoint) == (self.me.device, self.me.endpoint)
                 && !self.departed.contains(&place.member)
+                && !self.unadmitted.contains(&place.member)
         })
     }
 

@@ -163,6 +163,16 @@ safeguards! {
     DepositOthersStatements,
     /// An event is wanted in a mailbox as long as a parcel lives.
     WantForParcelLife,
+    /// A kept invite admits only after the mailbox was read, and never while it is paused.
+    AdmitAfterReading,
+    /// A kept invite ends at a removal, and when a theft is reported.
+    EndKeptInvites,
+    /// By a kept invite, a newcomer is in only if its maker's `Revoke` knows her `Join`.
+    CheckAdmissions,
+    /// A removal that no device answers postpones its `Revoke`.
+    PostponeRevoke,
+    /// A line of the checklist needs a revocation of all invites if the stolen device was never in its topic.
+    RevokeUnseenInvites,
     /// A head holds the secret of the epoch.
     DepositSecret,
     /// A parcel that was sealed for other devices is overwritten.

@@ -125,7 +125,7 @@ impl Node {
                 self.opened += parcels.len();
                 TopicInput::Opened(vec![None; parcels.len()])
             }
-            Job::Merge { .. } => TopicInput::Merged,
+            Job::Merge { .. } | Job::Review(_) => TopicInput::Merged,
             Job::Take(_) => TopicInput::Taken(BTreeSet::new()),
             Job::Load(_) => {
                 let wanted = self.wanted[&group.0[0]].iter().cloned();

@@ -52,12 +52,22 @@ pub fn take_standard_input() -> io::Result<File> {
 
 /// Asks a question on the terminal. The end of input counts as an empty answer.
 pub async fn ask(question: String) -> Result<String, Failure> {
+    Ok(read_answer(question).await?.trim().to_owned())
+}
+
+/// Asks a question to which Enter alone says yes. The end of input says no.
+pub async fn ask_with_yes(question: String) -> Result<bool, Failure> {
+    let line = read_answer(question).await?;
+    Ok(is_yes(line.trim()) || line.trim().is_empty() && line.ends_with('\n'))
+}
+
+async fn read_answer(question: String) -> Result<String, Failure> {
     let asked = tokio::task::spawn_blocking(move || {
         eprint!("{question}");
         io::stderr().flush()?;
         let mut line = String::new();
         io::stdin().read_line(&mut line)?;
-        Ok::<_, io::Error>(line.trim().to_owned())
+        Ok::<_, io::Error>(line)
     });
     let failed = |error: String| {
         Failure::new(

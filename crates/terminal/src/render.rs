@@ -16,6 +16,7 @@ mod entries;
 mod figures;
 mod files;
 mod inbox;
+pub mod joining;
 mod layout;
 pub mod leaving;
 mod limits;

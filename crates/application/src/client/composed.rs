@@ -22,7 +22,7 @@ use std::ops::ControlFlow;
 
 use kukuri_domain::{
     EventId, FileId, TopicName, TopicRef, UnixMs,
-    roster::{Appendix, Ticket},
+    roster::{ReadTicket, Ticket},
 };
 
 use super::Client;
@@ -184,7 +184,11 @@ fn emoji_of(content: &str) -> String {
 
 pub(super) async fn preview_ticket(client: &Client, text: &str) -> Result<TicketPreview, Failure> {
     // Allow loopback addresses here. Whether the invite may name this machine is checked when it is accepted.
-    let (ticket, spelling) = Ticket::parse_spelled(text, true)?;
+    let ReadTicket {
+        ticket,
+        spelling,
+        is_cut,
+    } = Ticket::read(text, true)?;
     let words = safety_words::derive(ticket.group, ticket.secret.key()).await?;
     let mut recreated = client.topics().await?;
     recreated.retain(|old| {
@@ -200,11 +204,14 @@ pub(super) async fn preview_ticket(client: &Client, text: &str) -> Result<Ticket
         }),
         inviter: client.profile_of(ticket.inviter).await?.author,
         spelling: spelling_of(&ticket.name, &spelling),
-        title: Appendix::parse(text).title,
+        title: ticket.appendix.title,
         topic: ticket.name,
         once: ticket.once,
         expires_at: (ticket.until != 0).then(|| UnixMs(ticket.until.saturating_mul(1_000))),
         words,
+        is_kept: ticket.appendix.maker.is_some(),
+        relays: ticket.appendix.relays,
+        is_cut,
     })
 }
 

@@ -467,7 +467,7 @@ requests! {
     pub fn preview_ticket(client) = composed::preview_ticket(client, &Zeroizing::new(ticket));
 
     /// Asks the members of a private topic to let this device in. The topic's view and events later show whether they
-    /// have. `local_name` is as in `topic.create`.
+    /// have. `local_name` is as in `topic.create`. The invite's relays become a proposal, which `mailbox.answer` accepts.
     ///
     /// # Errors
     /// [`Code::Ticket`], [`Code::Refused`], [`Code::NoNode`], [`Code::DiskFull`] and other storage errors.
@@ -477,7 +477,8 @@ requests! {
     } -> TopicView,
     pub fn accept_as = local.node()?.accept_ticket(&Zeroizing::new(ticket), local_name);
 
-    /// Makes a ticket for a private topic. Only the devices of this person see the `label`.
+    /// Makes a ticket for a private topic. Only the devices of this person see the `label`. With `once` and a mailbox,
+    /// the invite is kept: only this device admits by it, and needs no meeting for that.
     ///
     /// # Errors
     /// [`Code::Refused`] if the user may not invite; [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
@@ -616,7 +617,7 @@ requests! {
     "topic.move_offer" [Window, Browser] TopicMoveOffer { topic: TopicRef } -> MoveOfferView,
     pub fn move_offer = local.node()?.show_move_offer(&topic);
 
-    /// Moves to a topic that replaces another, on all devices, and returns the new one. The new one takes over the
+    /// Moves to a topic that replaces another, on this device, and returns the new one. The new one takes over the
     /// name, the nickname and the settings, and also shows the old one's posts. The old one is renamed and stops
     /// running, but the user stays a member of it.
     ///
@@ -625,7 +626,7 @@ requests! {
     "topic.move" [Window, Browser] TopicMove { topic: TopicRef } -> TopicView,
     pub fn move_topic = local.node()?.move_topic(&topic);
 
-    /// Undoes a move on all devices, and returns the old topic. The new one stays joined.
+    /// Undoes a move on this device, and returns the old topic. The new one stays joined.
     ///
     /// # Errors
     /// [`Code::NotFound`] without a move; [`Code::Refused`] if this device is no longer a member of the old topic;

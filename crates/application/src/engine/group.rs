@@ -38,8 +38,8 @@ use kukuri_domain::{
 };
 use kukuri_protocol::{
     membership::{
-        Answer, AskToken, Command, CommandToken, Done, Effect, Input, Membership, News, Question,
-        WITNESSES, Way,
+        Answer, AskToken, Command, CommandToken, Done, Effect, Input, InviteNews, Membership, News,
+        Question, WITNESSES, Way,
     },
     schedule::Schedule,
     session::Writers,
@@ -67,7 +67,7 @@ use crate::{
         GroupChange, GroupReply, IncomingQuestion, JoinedTopic, KnownPeer, PeerContact, PeerSource,
         Priority, Query, SecretBytes, StoreTrouble, TopicLink, TopicNetwork,
     },
-    views::{Arrival, MemberChange, Standing, TopicEvent},
+    views::{self, Arrival, MemberChange, NodeEvent, Standing, TopicEvent},
 };
 use calls::Calls;
 use epochs::{Epochs, Following, NeighbourNews};
@@ -142,6 +142,7 @@ impl Group {
             put_off_as: None,
             is_device_removed: membership.is_device_removed(),
         });
+        let invites = watch::Sender::new(membership.invite_news());
         let (to_presence, inputs) = mpsc::channel(presence::INPUTS_CAPACITY);
         let peers = watch::Sender::new(Peers::default());
         let presence = presence::Channels {
@@ -183,6 +184,7 @@ impl Group {
             places,
             writers,
             standing,
+            invites: invites.clone(),
             presence: to_presence.clone(),
             peers,
             links: BTreeSet::new(),
@@ -203,6 +205,7 @@ impl Group {
             id,
             requests,
             standing: stands,
+            invites: invites.subscribe(),
             presence: to_presence,
             places: endpoints.clone(),
             current,
@@ -344,6 +347,8 @@ struct GroupActor {
     writers: watch::Sender<Arc<Writers>>,
     /// Publishes whether this device is a member.
     standing: watch::Sender<Stands>,
+    /// Publishes what has become of the invites.
+    invites: watch::Sender<InviteNews>,
     presence: mpsc::Sender<PresenceInput>,
     /// Publishes the members and the neighbours to the presence task.
     peers: watch::Sender<Peers>,
@@ -663,6 +668,15 @@ impl GroupActor {
             stands.is_device_removed = self.membership.is_device_removed();
             false
         });
+        let invites = self.membership.invite_news();
+        if *self.invites.borrow() != invites {
+            self.invites.send_replace(invites);
+            if let Some(topic) = &self.topic {
+                topic
+                    .audience
+                    .broadcast(NodeEvent::changed(views::Changed::Names));
+            }
+        }
         let (writers, places) = shown(&self.membership);
         self.seen_at.retain(|peer, _| places.contains(peer));
         let peers = Peers::of(&self.membership, &self.links);
@@ -800,6 +814,13 @@ impl GroupActor {
             News::Came(_, person) => self.announce(person, MemberChange::Came),
             News::Went(_, person) => self.announce(person, MemberChange::Went),
             News::Admin(_, person) => self.announce(person, MemberChange::Admin),
+            // The mailbox task admits, once it has read the relays.
+            News::Knocked => {
+                if let Some(topic) = &self.topic {
+                    let changes = &topic.audience.changes;
+                    changes.add(|changes| changes.members.extend([topic.keys.id]));
+                }
+            }
             News::Stranger(peer) => self.stranger = Some((peer, self.ports.clock.now().unix)),
             News::UnknownTo(person) => {
                 if let Some(topic) = &self.topic {

@@ -12,7 +12,7 @@ use kukuri_domain::{
     wire::{PresenceFrame, ReadMark},
 };
 use kukuri_protocol::{
-    membership::{Command, Done, Refused},
+    membership::{Command, Done, InviteNews, Refused},
     session::Writers,
 };
 use thiserror::Error;
@@ -91,6 +91,7 @@ pub struct GroupHandle {
     pub(super) id: GroupId,
     pub(super) requests: mpsc::Sender<Request>,
     pub(super) standing: watch::Receiver<Stands>,
+    pub(super) invites: watch::Receiver<InviteNews>,
     pub(super) presence: mpsc::Sender<PresenceInput>,
     /// The endpoints of the members' devices.
     pub(super) places: watch::Receiver<Arc<BTreeSet<PeerId>>>,
@@ -163,6 +164,11 @@ impl GroupHandle {
     /// Whether this device is a member, waits to be let in, or is not a member, and why not.
     pub fn standing(&self) -> Standing {
         self.standing.borrow().standing
+    }
+
+    /// What has become of the topic's invites.
+    pub(crate) fn invite_news(&self) -> InviteNews {
+        self.invites.borrow().clone()
     }
 
     /// The answer that peers give while this device waits to be let in, or `None` if none has answered. See

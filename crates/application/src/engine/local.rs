@@ -34,6 +34,8 @@ pub(crate) struct LocalEntries {
     pub(super) clock: Arc<dyn Clock>,
     /// Callers hold this from reading an entry until they have written it, so that no update is lost.
     pub(super) writing: Mutex<()>,
+    /// Held while unsent messages are changed or posted.
+    pub(super) posting: Mutex<()>,
     /// A cache of the people whom the user's recent posts in each topic reply to or mention, with the time at which it
     /// was read. `requests` uses it to judge who sends an invite.
     pub(super) friends: Mutex<HashMap<TopicId, (UnixMs, HashSet<AuthorId>)>>,
@@ -156,6 +158,7 @@ impl LocalEntries {
             identity,
             clock,
             writing: Mutex::default(),
+            posting: Mutex::default(),
             friends: Mutex::default(),
         }
     }

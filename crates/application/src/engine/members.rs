@@ -16,7 +16,7 @@ use kukuri_domain::{
     limits::INVITE_JOINS_MAX,
     roster::{Act, InviteKey, Log, MemberKey, SignerKey, Statement},
 };
-use kukuri_protocol::membership::{end_of, is_open_invite};
+use kukuri_protocol::membership::{KEPT_END, KeptInvite, end_of, is_open_invite};
 
 use crate::{
     engine::Roster,
@@ -135,6 +135,14 @@ impl<'a> Keys<'a> {
             }
         }
         newcomers
+    }
+
+    /// When an `Invite` ends. That of a kept invite is written as the invite is used, and ends then.
+    fn end_of(&self, invite: EventId, until: u64) -> Option<UnixMs> {
+        match until {
+            KEPT_END => Some(self.written_at(invite)),
+            until => end_of(until),
+        }
     }
 
     fn written_at(&self, id: EventId) -> UnixMs {
@@ -367,26 +375,55 @@ fn warnings(keys: &Keys<'_>) -> Vec<MemberWarning> {
 pub fn invites(roster: &Roster) -> Vec<InviteView> {
     let keys = Keys::of(roster);
     let mut newcomers = keys.newcomers();
+    // A kept invite stays under its own id after its admission has put an `Invite` into the log.
+    let kept = |it: &KeptInvite| {
+        let used_by = keys
+            .invites
+            .get(&it.key)
+            .and_then(|id| newcomers.remove(id));
+        Some(InviteView {
+            id: EventId(it.key.0),
+            by: roster.keeper?.into(),
+            at: it.made_at,
+            once: true,
+            expires_at: it.expires_at,
+            used_by: used_by
+                .into_iter()
+                .flatten()
+                .map(AuthorView::from)
+                .collect(),
+            label: None,
+            words: None,
+            is_closed: !it.is_open,
+            is_kept: true,
+            to: None,
+        })
+    };
+    let kept = Vec::from_iter(roster.kept_invites.iter().filter_map(kept));
     let view = |statement: &Statement| {
-        let Act::Invite { once, until, .. } = statement.act() else {
+        let Act::Invite { key, once, until } = statement.act() else {
             return None;
         };
-        let id = Some(statement.id()).filter(|id| !keys.void.contains(id))?;
+        let is_listed = kept.iter().any(|it| it.id.0 == key.0);
+        let id = Some(statement.id()).filter(|id| !is_listed && !keys.void.contains(id))?;
         let used_by = newcomers.remove(&id).unwrap_or_default();
         Some(InviteView {
             id,
             by: keys.person(statement.by().0)?,
             at: keys.written_at(id),
             once: *once,
-            expires_at: end_of(*until),
+            expires_at: keys.end_of(id, *until),
             used_by: used_by.into_iter().map(AuthorView::from).collect(),
             to: None,
             label: None,
             words: None,
             is_closed: !is_open_invite(statement, &roster.state, roster.at),
+            is_kept: *until == KEPT_END,
         })
     };
-    keys.statements().filter_map(view).collect()
+    let mut invites = Vec::from_iter(keys.statements().filter_map(view));
+    invites.extend(kept);
+    invites
 }
 
 /// The history of the topic's membership, with one entry for each statement.
@@ -395,7 +432,12 @@ pub fn log(roster: &Roster) -> LogView {
     let used_up: HashSet<EventId> = invites(roster)
         .into_iter()
         .filter(|invite| invite.used_by.len() >= if invite.once { 1 } else { INVITE_JOINS_MAX })
-        .map(|invite| invite.id)
+        .map(|invite| {
+            keys.invites
+                .get(&InviteKey(invite.id.0))
+                .copied()
+                .unwrap_or(invite.id)
+        })
         .collect();
     // The first statement is the founding, so its signer is the owner key.
     let owner = keys.statements().next().map(Statement::by);
@@ -410,7 +452,7 @@ pub fn log(roster: &Roster) -> LogView {
             },
             Act::Invite { once, until, .. } => LogWhat::Invited {
                 once: *once,
-                expires_at: end_of(*until),
+                expires_at: keys.end_of(statement.id(), *until),
             },
             Act::Revoke(invite) => LogWhat::Withdrew {
                 invite: *invite,

@@ -5,14 +5,14 @@
 //! other after a theft. Lists of entries and the events for subscribers leave them out, and no caller may write one.
 
 use kukuri_domain::{
-    EntryKey,
+    EntryKey, SignedEvent, TopicId,
     mailbox::PROPOSAL_KEY,
     shared_text::{DESCRIPTION_KEY, TITLE_KEY},
     timer::TIMER_KEY,
 };
 
 use super::topic_names::SPELLING_KEY;
-use crate::{Failure, catalogue::problems::PostProblem};
+use crate::{Failure, catalogue::problems::PostProblem, ports::EventStore};
 
 /// The key by which a topic that was recreated after a theft names the old one. Its value is the old topic's id.
 pub(crate) const OFFER_KEY: &str = ".kukuri/replaces";
@@ -32,6 +32,19 @@ pub(crate) fn check_writable(key: &EntryKey) -> Result<(), Failure> {
         return Err(PostProblem::ReservedKey { key: key.clone() }.into());
     }
     Ok(())
+}
+
+/// Reads the winning writes to those of these reserved keys that were ever written.
+pub(crate) async fn find_reserved(
+    store: &dyn EventStore,
+    topic: TopicId,
+    keys: &[&str],
+) -> Result<Vec<SignedEvent>, Failure> {
+    let keys: Result<_, _> = keys.iter().map(|key| EntryKey::new(*key)).collect();
+    let writes = store
+        .entries_of(topic, keys.map_err(Failure::unexpected)?)
+        .await?;
+    Ok(writes.into_iter().map(|stored| stored.event).collect())
 }
 
 /// Whether a write to this key changes the view of its topic.

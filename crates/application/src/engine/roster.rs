@@ -14,7 +14,7 @@ use kukuri_domain::{
     AuthorId, DeviceId, EventId, PeerId, SignedEvent, UnixMs,
     roster::{Act, KeyRequest, Log, MemberKey, SHARED_SECRET_FOUNDED_AT, State, Statement},
 };
-use kukuri_protocol::membership::{Me, Membership, Witnessed};
+use kukuri_protocol::membership::{KeptInvite, Me, Membership, Witnessed};
 
 use super::stopped::is_leave_due;
 use crate::{
@@ -44,6 +44,10 @@ pub struct Roster {
     pub is_returning: bool,
     /// The request of this device for a new member key, while it waits for an admin.
     pub key_request: Option<KeyRequest>,
+    /// The invites that this device has made and kept out of the log.
+    pub kept_invites: Vec<KeptInvite>,
+    /// The person who has made them. `None` if the roster says nothing about this device.
+    pub keeper: Option<AuthorId>,
     /// Whether another person has heard of all removals, invites and leaves of this device.
     pub is_heard: bool,
     /// This device's statements that no other person has heard of yet.
@@ -87,6 +91,8 @@ impl Default for Roster {
             has_owner_key: false,
             is_returning: false,
             key_request: None,
+            kept_invites: Vec::new(),
+            keeper: None,
             is_heard: true,
             unheard: BTreeSet::new(),
             witnessed: Witnessed::default(),
@@ -191,6 +197,8 @@ impl Roster {
             has_owner_key: membership.has_owner_key(),
             is_returning: membership.is_returning(),
             key_request: membership.key_request().cloned(),
+            kept_invites: membership.kept_invites(at),
+            keeper: Some(person),
             witnessed: membership.witnessed(),
             has_compared: membership.has_compared(),
             is_unanswered: membership.is_unanswered(at),

@@ -6,7 +6,6 @@
 
 pub(crate) mod first_messages;
 pub(crate) mod opening;
-pub(crate) mod unsent;
 
 use std::collections::BTreeSet;
 
@@ -18,9 +17,6 @@ use crate::{
     engine::local::{LocalEntries, LocalReader},
     ports::{EntryStore, RecordKey, StoreError},
 };
-
-/// The prefixes of the local entries that hold the text of messages.
-pub(crate) const MESSAGE_PREFIXES: [&str; 2] = [first_messages::PREFIX, unsent::PREFIX];
 
 /// The prefix of the keys, which go on with the topic. Not expendable: without its entry, a talk would pass for an
 /// ordinary private topic.

@@ -262,6 +262,12 @@ impl Running {
         tasks.spawn(talks.clone().follow_sent().instrument(error_span!("talks")));
         let first_messages = talks.clone().follow_first_messages();
         tasks.spawn(first_messages.instrument(error_span!("talks")));
+        tasks.spawn(
+            engine
+                .clone()
+                .follow_unsent()
+                .instrument(error_span!("unsent")),
+        );
         let mailboxes = services.mailbox.clone().map(|services| {
             let (mailboxes, running) = Mailboxes::start(
                 engine.clone(),

@@ -16,9 +16,11 @@
 //!    stolen device may still be able to decrypt them, which `recovery` decides.
 //! 6. The request for a new direct message and its answer travel through the mailbox too, so that the two people need
 //!    not be online together (`opening`).
-//! 7. So do the `mutes` of topics, which only the user's own devices can read.
-//! 8. Front ends see the state of each relay (`views`), and whether messages may have been missed (`warnings`).
+//! 7. So do a newcomer's request to join and her admission (`admissions`).
+//! 8. So do the `mutes` of topics, which only the user's own devices can read.
+//! 9. Front ends see the state of each relay (`views`), and whether messages may have been missed (`warnings`).
 
+mod admissions;
 mod driver;
 mod jobs;
 mod mutes;
@@ -229,10 +231,16 @@ impl Mailboxes {
         Ok(())
     }
 
-    /// Gives each direct message the relays of the private topics that its two people share. Returns all choices.
+    /// Applies the answers that came with a pairing, and gives each direct message the relays of the private topics that
+    /// its two people share. Returns all choices.
     async fn pass_on_to_talks(&self) -> Result<Choices, Failure> {
         let book = &self.ports.book;
-        let record = book.record(CHOICES).await?.unwrap_or_default();
+        let find_group = |id| Some(self.engine.topic(&id)?.group()?.id());
+        let adopt = |choices: &mut Choices| {
+            choices.adopt_answers(find_group);
+            choices.clone()
+        };
+        let record = book.update_record(CHOICES, adopt).await?;
         let talks = all_talks(self.ports.store.as_ref()).await?;
         let me = self.ports.identity.author();
         // Pairs of a direct message and a topic from which it inherits: a running private topic with relays, of which
@@ -252,8 +260,7 @@ impl Mailboxes {
                 .map(|it| it.others(me))
                 .unwrap_or_default();
             let shared = talks.iter().filter(|talk| others.contains(&talk.person));
-            let running =
-                shared.filter_map(|talk| Some(self.engine.topic(&talk.topic)?.group()?.id()));
+            let running = shared.filter_map(|talk| find_group(talk.topic));
             heirs.extend(running.map(|talk| (talk, from)));
         }
         let inherit = |choices: &mut Choices| {

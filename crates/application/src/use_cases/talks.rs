@@ -20,7 +20,7 @@
 //! - A **post** is an ordinary event of the talk's topic. Only a member can write or fetch one. Ann is a member from
 //!   step 1, so she writes posts at once, but Bob cannot get them before step 4.
 //! - An **unsent message** is what Bob writes between steps 3 and 4, when he is no member yet. It is stored only on his
-//!   device (`answering`). It is plain text, because it must fit a first message.
+//!   device (`engine::unsent`). It is plain text, because it must fit a first message.
 //! - A **first message** is a copy of the text of a post or an unsent message. It travels sealed through a shared
 //!   private topic, as the request does, so that the other person can read it before step 4 (`first_messages`). Each
 //!   side can send 20, and `holds` keeps them on the device while a thief could decrypt them.
@@ -36,7 +36,6 @@
 //! Must never reveal that a request was declined, never repeat a request within a day unless the clock was wrong, and
 //! never give up by itself a talk that the other person has joined, unless a thief has its keys.
 
-mod answering;
 mod carriers;
 mod first_messages;
 mod holds;
@@ -66,7 +65,7 @@ use crate::{
     Failure,
     catalogue::problems::TalkProblem,
     engine::{
-        Engine, Ports, TopicHandle, is_on_loopback,
+        Engine, GroupHandle, Ports, TopicHandle, is_on_loopback,
         local::LocalEntries,
         requests::{Answer, DAY_MS, ReceivedRequest, all_received, newest_request},
         talks::{Talk, all_talks, find_talk},
@@ -75,7 +74,6 @@ use crate::{
     use_cases::{devices::recovery::Recovery, files::Library},
     views::Standing,
 };
-use answering::standing_in;
 use carriers::{Carrier, Carriers, Route};
 use joined::{JoinedTalk, Phase, Reaction};
 
@@ -349,7 +347,7 @@ impl Talks {
     /// Leaves talks that another one replaces. Their unsent messages are kept for that one.
     async fn leave_all(&self, talks: Vec<TopicId>) -> Result<(), Failure> {
         for id in talks {
-            self.release_unsent(id).await?;
+            self.engine.release_unsent(id).await?;
             self.engine.leave(id).await?;
         }
         Ok(())
@@ -391,6 +389,15 @@ impl Talks {
         Ok(TopicName::of_talk_with(person, name, is_free))
     }
 
+    /// Returns the talk if this topic is one with another person, and `None` for the notes and all other topics.
+    async fn talk_of(&self, topic: &TopicHandle) -> Result<Option<Talk>, Failure> {
+        if topic.group().is_none() {
+            return Ok(None);
+        }
+        let talk = find_talk(self.ports.store.as_ref(), topic.keys().id).await?;
+        Ok(talk.filter(|talk| talk.person != self.me()))
+    }
+
     async fn carriers(&self) -> Result<Carriers, Failure> {
         Carriers::read(&self.engine, &self.ports, &self.recovery).await
     }
@@ -406,4 +413,9 @@ impl Talks {
     fn me(&self) -> AuthorId {
         self.ports.identity.author()
     }
+}
+
+/// Says whether this device is a member of a private topic, waits to be let in, or is out. `None` in a public topic.
+fn standing_in(topic: &TopicHandle) -> Option<Standing> {
+    topic.group().map(GroupHandle::standing)
 }

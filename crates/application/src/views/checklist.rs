@@ -239,7 +239,7 @@ pub struct NamedMember {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct OpenInvites {
-    /// How many.
+    /// How many the log shows. It is 0 if only another device may have some, which it keeps out of the log.
     pub count: usize,
     /// Whether this device can revoke them.
     pub can_revoke: bool,

@@ -15,10 +15,14 @@ use crate::ports::RelayError;
 pub struct MailboxView {
     /// The relays that this device uses, and those from which it is still erasing its parcels.
     pub relays: Vec<MailboxRelay>,
-    /// The proposal that the user has yet to answer.
+    /// The proposal that the user has yet to answer. For a newcomer, the invite makes it.
     pub proposal: Option<MailboxProposal>,
     /// The proposal, if the user has declined all of its relays. They can still accept it.
     pub declined: Option<MailboxProposal>,
+    /// Whether the user has said no to any mailbox in this topic.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_off: bool,
     /// The other members of whom no parcel was found at these relays; `None` until a relay has been read.
     pub missing: Option<Vec<AuthorView>>,
     /// The members who use it but encrypt nothing for this device. They have not yet learnt that this device is a

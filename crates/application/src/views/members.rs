@@ -5,7 +5,9 @@
 //! text of an invite. Each person has a *member key*, which gives their devices access. The *owner key* founded the
 //! topic and names its admins.
 
-use kukuri_domain::{AuthorId, EventId, PeerId, SignedEvent, TopicId, TopicName, UnixMs};
+use kukuri_domain::{
+    AuthorId, EventId, PeerId, SignedEvent, TopicId, TopicName, UnixMs, mailbox::RelayUrl,
+};
 use serde::{Deserialize, Serialize};
 
 use super::{AuthorView, PostView, json};
@@ -199,6 +201,19 @@ pub struct TicketPreview {
     pub expires_at: Option<UnixMs>,
     /// The five safety words, to compare by voice. The inviter sees the same ones if nobody has replaced the ticket.
     pub words: String,
+    /// The relays of the inviter's mailbox. After `topic.accept`, `mailbox.answer` accepts or declines them.
+    #[serde(default)]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<RelayUrl>>", optional))]
+    pub relays: Vec<RelayUrl>,
+    /// Whether only the device that made the invite can let somebody in by it. It does so through those relays, or
+    /// at a meeting.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_kept: bool,
+    /// Whether the end of the invite is missing or changed. It then works only at a meeting.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_cut: bool,
     /// A topic in which the inviter has said that they recreated it. The invite is probably to its replacement, so a
     /// front end asks once whether to join and to move, and then calls `topic.agree_to_move`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -233,7 +248,7 @@ pub struct OwnedTopicView {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct InviteView {
-    /// The statement that made it.
+    /// The statement that made it, or the key of a kept invite.
     pub id: EventId,
     /// Who invites.
     pub by: AuthorView,
@@ -264,6 +279,10 @@ pub struct InviteView {
     /// Whether it is used up, has expired or was revoked.
     #[serde(default)]
     pub is_closed: bool,
+    /// Whether it was kept out of the log, so that only the device that made it lets somebody in.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_kept: bool,
 }
 
 /// A ticket that was made just now. It is a secret.
@@ -273,7 +292,7 @@ pub struct InviteView {
 pub struct TicketView {
     /// The text to hand over.
     pub ticket: String,
-    /// The statement that made the invite.
+    /// The id of the invite.
     pub id: EventId,
     /// Whether it is for one person.
     pub once: bool,
@@ -284,9 +303,14 @@ pub struct TicketView {
     /// The five safety words, which the invited person sees too. The two compare them by voice.
     pub words: String,
     /// Whether any member who is online can let the invited person in. If not, only the devices that the ticket names
-    /// can. It is set for an invite that expires.
+    /// can. It is set for an invite that expires and is not kept.
     #[serde(default)]
     pub has_meeting_place: bool,
+    /// Whether it is *kept*: it stays out of the log, and this device lets the person in when it next runs, through the
+    /// mailbox. That is so for an invite for one person in a topic with a mailbox.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_kept: bool,
 }
 
 /// The removal of a person who has not joined again since.

@@ -8,9 +8,9 @@ use kukuri_domain::{
 };
 
 use super::{
-    AuthorView, Counters, FlowView, InStepView, LimitsView, MailboxView, NotifyLevel,
-    OutOfStepView, ReplacedView, ReplacesView, SharedTextView, StalledView, Standing, TalkView,
-    TimerView, TopicView,
+    AuthorView, Counters, FlowView, InStepView, InviteNewsView, JoiningView, LimitsView,
+    MailboxView, NotifyLevel, OutOfStepView, ReplacedView, ReplacesView, SharedTextView,
+    StalledView, Standing, TalkView, TimerView, TopicView,
 };
 use crate::ports::TopicSummary;
 
@@ -48,6 +48,7 @@ pub(crate) struct TopicDetails {
     pub talk: Option<TalkView>,
     pub founder: Option<AuthorView>,
     pub moves: MoveDetails,
+    pub invites: InviteDetails,
     pub mailbox: Option<Box<MailboxView>>,
     pub timer: TimerDetails,
     pub title: Option<String>,
@@ -75,6 +76,13 @@ pub(crate) struct MoveDetails {
     pub replaces: Option<Box<ReplacesView>>,
 }
 
+/// The wait for an admission, and the news of the user's own invites.
+#[derive(Default)]
+pub(crate) struct InviteDetails {
+    pub joining: Option<Box<JoiningView>>,
+    pub news: Option<Box<InviteNewsView>>,
+}
+
 /// The timer of disappearing messages, and the two notices that the user is shown about it.
 #[derive(Default)]
 pub(crate) struct TimerDetails {
@@ -97,6 +105,8 @@ impl TopicView {
             visibility: topic.visibility,
             epoch: topic.epoch,
             standing: topic.standing,
+            joining: details.invites.joining,
+            invite_news: details.invites.news,
             limits: topic.limits,
             has_shared_secret: details.has_shared_secret,
             talk: details.talk,

@@ -160,8 +160,18 @@ impl World {
 
     /// Pairs a full device with `host`, and starts it with relays if that has them.
     pub async fn pair(&self, host: &Person) -> Person {
+        self.pair_as(host, true).await
+    }
+
+    /// The same for a full or a limited device.
+    pub async fn pair_as(&self, host: &Person, is_full: bool) -> Person {
+        let kind = if is_full {
+            DeviceKind::Full
+        } else {
+            DeviceKind::Limited
+        };
         let mut guest = self.new_person();
-        let offer = host.client().start_pairing(Some(DeviceKind::Full)).await;
+        let offer = host.client().start_pairing(Some(kind)).await;
         let ticket = parse_ticket(
             &offer.expect("offered").ticket,
             &host.link,

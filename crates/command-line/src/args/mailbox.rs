@@ -73,6 +73,23 @@ pub struct MailboxArgs {
     pub yes: bool,
 }
 
+/// The answer about the mailbox, for `kukuri topic create` and `kukuri topic accept`.
+#[derive(Debug, Args)]
+pub struct MailboxChoice {
+    #[arg(help = pick(
+        "Use a mailbox on other people's servers, so that members need not be online together",
+        "第三者のサーバーにあるメールボックスを使い、メンバーが同時にオンラインでなくても済むようにする",
+    ))]
+    #[arg(long)]
+    pub mailbox: bool,
+    #[arg(help = pick(
+        "Use no mailbox. Without either option, kukuri asks on a terminal, and otherwise contacts no server",
+        "メールボックスを使わない。どちらも指定しなければターミナルで尋ね、尋ねられないときはサーバーに接続しない",
+    ))]
+    #[arg(long, conflicts_with = "mailbox")]
+    pub no_mailbox: bool,
+}
+
 pub(super) const MAILBOX_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "Messages wait for up to three weeks, encrypted, on Nostr servers, so members need not be online\n\

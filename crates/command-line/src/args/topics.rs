@@ -14,7 +14,7 @@ use super::{
     community::{FOUNDER_EXAMPLES, FounderArgs, ModeratorCommand, PAGE_EXAMPLES, TopicPageArgs},
     entries::ttl_ms,
     files::{PhotoArgs, TOPIC_PHOTO_EXAMPLES},
-    mailbox::{MAILBOX_EXAMPLES, MailboxArgs},
+    mailbox::{MAILBOX_EXAMPLES, MailboxArgs, MailboxChoice},
     shared,
     shared_texts::{DESCRIPTION_EXAMPLES, SharedTextArgs, TITLE_EXAMPLES},
     timer::{TIMER_EXAMPLES, TimerArgs},
@@ -213,6 +213,9 @@ pub enum TopicCommand {
         ))]
         #[arg(long, conflicts_with = "from")]
         if_missing: bool,
+        /// Whether it gets a mailbox.
+        #[command(flatten)]
+        mailbox: MailboxChoice,
     },
     #[command(about = pick(
         "Print an invite with which somebody can join a private topic",
@@ -382,9 +385,18 @@ pub enum AdminCommand {
 pub struct InviteArgs {
     #[arg(help = shared::topic())]
     pub topic: String,
-    #[arg(help = pick("The invite is for one person", "招待を一人だけのものにする"))]
+    #[arg(help = pick(
+        "The invite is for one person; this is the default for an invite of up to a year",
+        "招待を一人だけのものにする。有効期間が 1 年以内の招待では、これが既定",
+    ))]
     #[arg(long)]
     pub once: bool,
+    #[arg(help = pick(
+        "Everybody who has the invite can join, and any member can let them in",
+        "招待を持つ人は誰でも参加でき、どのメンバーでも参加を受け付けられる",
+    ))]
+    #[arg(long, conflicts_with = "once")]
+    pub many: bool,
     #[arg(help = pick(
         "The invite ends after this time: 90s, 15m, 12h or 30d; 'never' for no end, but then fewer members can let people in",
         "招待の有効期間。90s、15m、12h、30d など。never で期限なし（参加を受け付けられるメンバーは限られる）",
@@ -423,7 +435,7 @@ pub struct AcceptArgs {
         "Join by a request in your inbox: at least the first 8 digits of its id",
         "受信箱のリクエストで参加する。ID の先頭 8 桁以上を指定",
     ))]
-    #[arg(long, value_name = "ID", conflicts_with = "from")]
+    #[arg(long, value_name = "ID", conflicts_with_all = ["from", "mailbox", "no_mailbox"])]
     pub request: Option<String>,
     #[arg(help = pick(
         "Your own name for the topic; by default its name, with a number if you have another of \
@@ -436,11 +448,14 @@ pub struct AcceptArgs {
     #[arg(long)]
     pub yes: bool,
     #[arg(help = pick(
-        "Seconds to wait for a member who lets you in",
-        "入れてくれるメンバーを待つ秒数",
+        "Seconds to wait for a member who lets you in; by default 60, or until your request is in the mailbox",
+        "入れてくれるメンバーを待つ秒数。既定は 60 秒、またはリクエストがメールボックスに入るまで",
     ))]
-    #[arg(long, value_name = "SECS", default_value_t = 60)]
-    pub wait: u64,
+    #[arg(long, value_name = "SECS")]
+    pub wait: Option<u64>,
+    /// Whether to use the mailbox that the invite names.
+    #[command(flatten)]
+    pub mailbox: MailboxChoice,
 }
 
 /// What `kukuri topic owner` takes.
@@ -675,6 +690,7 @@ const CREATE_EXAMPLES: AfterHelp = AfterHelp(&[
     Examples(&[
         "kukuri topic create family",
         "kukuri topic create family --if-missing",
+        "kukuri topic create club --no-mailbox",
         "kukuri topic create family2 --from family",
         "kukuri topic invite family",
         "kukuri join family",
@@ -683,26 +699,24 @@ const CREATE_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const INVITE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "Anybody who sees the invite can join, so send it only to the person whom you invite. Read the five\n\
-         words to each other: if they are the same on both sides, nobody has replaced the invite. One member\n\
-         must be online when somebody joins.",
-        "招待を見た人は誰でも参加できます。招待する相手だけに送ってください。照合ワードを互いに読み上げて、\n\
-         両方で同じなら、招待はすり替えられていません。参加するときは、メンバーが一人オンラインでいる必要が\n\
-         あります。",
+        "Whoever uses the invite first is in, so send it only to the person whom you invite. Read the five\n\
+         words to each other: if they are the same on both sides, nobody has replaced the invite.",
+        "招待は、最初に使った人のものになります。招待する相手だけに送ってください。照合ワードを互いに読み上げて、\n\
+         両方で同じなら、招待はすり替えられていません。",
     ),
     Text(
-        "If the invite expires, any member who has heard of it can let the newcomer in. With '--expires never',\n\
-         only this device and the members who are connected now can. For an invite that must last, give a\n\
-         distant end instead, such as '--expires 3650d'.",
-        "期限のある招待なら、その招待を知っているどのメンバーでも参加を受け付けられます。--expires never では、\n\
-         このデバイスと、いま接続中のメンバーだけです。長く使う招待には、--expires 3650d のように遠い期限を\n\
-         付けてください。",
+        "In a topic with a mailbox, this device lets the person in when it next runs, and you need not be online\n\
+         together. Without a mailbox, or with --many, any member who is online with the newcomer does. With\n\
+         '--expires never' only those who are connected now can, so give a distant end instead: '--expires 3650d'.",
+        "メールボックスのあるトピックでは、このデバイスが次に起動したときに参加を受け付けるので、同時にオンラインに\n\
+         なる必要はありません。メールボックスがないときや --many のときは、相手と同時にオンラインのメンバーが受け付けます。\n\
+         --expires never では、いま接続中のメンバーに限られるため、--expires 3650d のように遠い期限を付けてください。",
     ),
     Examples(&[
         "kukuri topic create family",
         "kukuri topic invite family",
-        "kukuri topic invite family --once --expires 2h",
-        "kukuri topic invite family --once --label 'for Grandma'",
+        "kukuri topic invite family --expires 2h --label 'for Grandma'",
+        "kukuri topic invite family --many --expires 30d",
         "kukuri topic invite family --output invite.txt",
         "kukuri topic invite family --json",
     ]),
@@ -710,10 +724,10 @@ const INVITE_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const ACCEPT_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "kukuri shows the topic, who invites you and five words, and asks before it joins. If no member is\n\
-         online, your node asks again whenever it runs.",
-        "kukuri はトピック、招待した人、照合ワードを示し、参加する前に尋ねます。オンラインのメンバーがいなければ、\n\
-         ノードが動いているときに何度でも頼みます。",
+        "kukuri shows the topic, who invites you and five words, and asks before it joins. If nobody lets you in\n\
+         now, the command exits with 5, and your node asks again whenever it runs. You can already write.",
+        "kukuri はトピック、招待した人、照合ワードを示し、参加する前に尋ねます。すぐに参加が認められなければ\n\
+         終了コード 5 で終わり、ノードが動いているときに何度でも頼みます。待っている間もメッセージを書けます。",
     ),
     Examples(&[
         "kukuri topic accept family.invite",
@@ -774,9 +788,9 @@ const CONFIRM_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const MOVE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "The new topic gets the name, the nickname and the settings on all your devices, and shows the earlier messages.\n\
+        "The new topic gets the name, the nickname and the settings, and shows the earlier messages. Move on each device.\n\
          A thief can offer a move in the owner's name, so compare the safety words with the owner by voice.",
-        "新しいトピックが、あなたのすべてのデバイスで名前、呼び名、設定を引き継ぎ、以前のメッセージも表示します。\n\
+        "新しいトピックが名前、呼び名、設定を引き継ぎ、以前のメッセージも表示します。移動はデバイスごとに行います。\n\
          盗んだ人も所有者の名前で移動を持ちかけられます。照合ワードを所有者本人の声で確かめてください。",
     ),
     Examples(&[

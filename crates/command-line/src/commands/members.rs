@@ -2,6 +2,8 @@
 //!
 //! Must never print a ticket anywhere but where it was asked for.
 
+mod admission;
+mod first_mailbox;
 pub(super) mod invites;
 pub(super) mod moves;
 pub(super) mod new_keys;
@@ -10,15 +12,15 @@ pub(super) mod secrets;
 use std::{path::Path, time::Duration};
 
 use kukuri_application::{
-    catalogue::{Words, causes::Cause, problems::MemberRemedy},
+    catalogue::{Words, problems::MemberRemedy},
     views::{
-        AuthorView, MemberWarning, MembersView, RecreatedTopic, Standing, TopicEvent, TopicView,
+        AuthorView, MemberWarning, MembersView, RecreatedTopic, Standing, TicketPreview, TopicView,
     },
 };
 use kukuri_domain::{
     AuthorId, EventId, EventRef, TopicName, TopicRef, roster::Ticket, topic::Visibility, words,
 };
-use kukuri_node::{Client, Code, Failure, home::in_home_folder};
+use kukuri_node::{Client, Code, Failure, client::mailbox, home::in_home_folder};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
     coming_back,
@@ -33,16 +35,12 @@ use kukuri_wiring::{Access, Need, Reason, owner_key_file::KeyFile, user_file};
 use moves::Consent;
 use secrets::{read_owner_key, read_ticket};
 use serde_json::json;
-use tokio::time::{Instant, timeout_at};
 
 use super::{backup::automatic, waiting, with_client, with_node};
 use crate::{
     access::{home_of, place_of},
-    args::{AcceptArgs, OwnerArgs, ProfileArgs, RemoveArgs},
+    args::{AcceptArgs, MailboxChoice, OwnerArgs, ProfileArgs, RemoveArgs},
 };
-
-/// How often it is looked at what no event tells: whether a member holds the same.
-const LOOK_EVERY: Duration = Duration::from_millis(200);
 
 /// How long a removal waits for the events that this device has missed while no node ran.
 const SYNC_BEFORE_REMOVAL: Duration = Duration::from_secs(5);
@@ -65,6 +63,7 @@ pub(super) async fn create(
     args: &ProfileArgs,
     name: &str,
     local_name: Option<TopicName>,
+    mailbox: &MailboxChoice,
 ) -> Result<(), Failure> {
     let spelling = Some(name);
     let name = name.parse::<TopicName>()?;
@@ -72,11 +71,12 @@ pub(super) async fn create(
         let client = access.client();
         let earlier = client.topics().await?;
         let topic = client.create_as(name, local_name, spelling).await?;
-        console.answer(&topic, render::created)?;
+        let switched = first_mailbox::after_creating(client, console, mailbox, true, &topic).await;
+        console.answer(&client.topic(&topic.named()).await?, render::created)?;
         if earlier.iter().all(|it| it.visibility == Visibility::Public) {
             console.remark(&render::unreviewed());
         }
-        Ok(())
+        switched
     })
     .await
 }
@@ -86,6 +86,7 @@ pub(super) async fn create_if_missing(
     args: &ProfileArgs,
     name: &str,
     local_name: Option<TopicName>,
+    mailbox: &MailboxChoice,
 ) -> Result<(), Failure> {
     let spelling = Some(name);
     let name = name.parse::<TopicName>()?;
@@ -93,6 +94,9 @@ pub(super) async fn create_if_missing(
     with_node(args, async |access, console| {
         let client = access.client();
         let (topic, is_new) = client.create_if_missing(name, local_name, spelling).await?;
+        if is_new {
+            first_mailbox::after_creating(client, console, mailbox, false, &topic).await?;
+        }
         let mut answer = json!(topic);
         answer["created"] = json!(is_new);
         console.answer(&answer, |_| {
@@ -117,6 +121,7 @@ pub(super) async fn create_from(
     without: &[String],
     local_name: Option<TopicName>,
     mut through_public: bool,
+    mailbox: &MailboxChoice,
 ) -> Result<(), Failure> {
     let spelling = Some(name);
     let name = name.parse::<TopicName>()?;
@@ -139,10 +144,13 @@ pub(super) async fn create_from(
             created.await
         };
         let founded = super::talks::ask_before_public(&mut through_public, create).await?;
+        let switched =
+            first_mailbox::after_creating(client, console, mailbox, true, &founded.topic).await;
         let held = super::talks::list_waiting(client, Some(founded.topic.id)).await;
         waiting::until_own_device_has(access, console, (&founded.topic.named()).into()).await;
         let render = console.render(client.author());
-        console.answer(&founded, |founded| render.founded(founded, &held))
+        console.answer(&founded, |founded| render.founded(founded, &held))?;
+        switched
     })
     .await
 }
@@ -165,14 +173,28 @@ pub(super) async fn accept(
     let ticket = Ticket::parse(&text, true)?;
     with_node(args, async |access, console| {
         let client = access.client();
-        let agreed_old = confirm(client, &text, options.yes).await?;
+        let preview = client.preview_ticket(text.as_str()).await?;
+        if preview.is_cut {
+            console.warn(&render::joining::cut_invite());
+        }
+        let agreed_old = confirm(client, &preview, options.yes).await?;
         let id = TopicRef::IdPrefix(ticket.group.local_id().to_string());
         let known = client.topic(&id).await;
         let was_in = known
             .as_ref()
             .is_ok_and(|known| known.standing == Some(Standing::In));
-        let is_new = known.is_err_and(|failure| failure.code == Code::NotJoined);
+        let is_new = known
+            .as_ref()
+            .is_err_and(|failure| failure.code == Code::NotJoined);
         let asked = local_name.clone().unwrap_or_else(|| ticket.name.clone());
+        let relays = &preview.relays;
+        let has_answered = known.as_ref().is_ok_and(|it| mailbox::in_use(it).is_some());
+        let uses_mailbox = if has_answered || relays.is_empty() {
+            (options.mailbox.no_mailbox && !was_in).then_some(false)
+        } else {
+            let servers = render::mailbox::consent(relays);
+            first_mailbox::choose(console, &options.mailbox, !options.yes, &servers).await?
+        };
         let topic = client.accept_as(&text, local_name).await?;
         if was_in && topic.standing == Some(Standing::In) {
             return console.answer(&topic, |topic| {
@@ -183,8 +205,8 @@ pub(super) async fn accept(
                 )
             });
         }
-        let wait = Duration::from_secs(options.wait);
-        let view = wait_to_be_let_in(client, &id, console, wait).await;
+        first_mailbox::after_accepting(client, &topic, relays, uses_mailbox).await?;
+        let view = admission::wait_to_be_let_in(client, &id, console, options.wait).await;
         // The question whether to move says more about the name.
         if is_new && !view.as_ref().is_ok_and(|view| view.replaces.is_some()) {
             remark_on_number(console, &asked, &topic);
@@ -238,7 +260,7 @@ pub(super) async fn accept(
 /// `--yes` only joins, because scripts run `topic move` after it.
 async fn confirm(
     client: &Client,
-    ticket: &str,
+    preview: &TicketPreview,
     is_agreed: bool,
 ) -> Result<Option<RecreatedTopic>, Failure> {
     if is_agreed {
@@ -257,89 +279,17 @@ async fn confirm(
             "招待を信頼できるなら、--yes を付けてください",
         ));
     }
-    let preview = client.preview_ticket(ticket).await?;
     let question = match &preview.replaces {
         Some(old) => render::join_and_move(&preview.inviter, &old.topic),
         None => say!("Join? [y/N] ", "参加しますか? [y/N] "),
     };
-    let shown = render::ticket(&preview, client.now());
+    let shown = render::ticket(preview, client.now());
     if is_yes(&ask(format!("{shown}\n{question}")).await?) {
-        Ok(preview.replaces)
+        Ok(preview.replaces.clone())
     } else {
         let message = words!("you did not join", "参加を取りやめました");
         Err(Failure::new(Code::Refused, message))
     }
-}
-
-/// Waits until a member lets this device in and the topic can be read, or refuses it.
-async fn wait_to_be_let_in(
-    client: &Client,
-    topic: &TopicRef,
-    console: Console,
-    wait: Duration,
-) -> Result<TopicView, Failure> {
-    let mut events = client.subscribe(topic).await?;
-    let deadline = Instant::now() + wait;
-    let mut is_told = false;
-    loop {
-        let view = client.topic(topic).await?;
-        let standing = view.standing.unwrap_or(Standing::In);
-        if Failure::of_standing(standing).is_some() {
-            return Ok(view);
-        }
-        // Then this device has what the members hold, and they know who came.
-        if standing == Standing::In && view.complete_with > Some(0) {
-            return Ok(view);
-        }
-        if !std::mem::replace(&mut is_told, true) {
-            console.remark(&waiting::asking_to_be_let_in());
-        }
-        let changed = async {
-            while let Some(event) = events.next().await {
-                if matches!(
-                    event,
-                    TopicEvent::Standing { .. }
-                        | TopicEvent::State { .. }
-                        | TopicEvent::PeerJoined { .. }
-                        | TopicEvent::Fetched { .. }
-                        | TopicEvent::Resync
-                ) {
-                    break;
-                }
-            }
-        };
-        let look = deadline.min(Instant::now() + LOOK_EVERY);
-        if timeout_at(look, changed).await.is_err() && look == deadline {
-            return match standing {
-                // Its members may all be away.
-                Standing::In => Ok(view),
-                _ => Err(still_waiting(client, topic, &view.name).await),
-            };
-        }
-    }
-}
-
-/// Why the wait has not ended. A peer from the invite's rendezvous point may have refused the ticket.
-async fn still_waiting(client: &Client, topic: &TopicRef, name: &TopicName) -> Failure {
-    let explained = client.explain(topic).await.ok();
-    let diagnosis = explained.and_then(|explained| explained.conclusion.diagnosis);
-    let message = match diagnosis.map(|diagnosis| diagnosis.cause) {
-        Some(cause @ (Cause::InviteEnded | Cause::InviteWithdrawn | Cause::InviteUsed)) => {
-            let Words { en, ja } = cause.words();
-            words!(
-                "no device that the invite for #{name} names has answered yet; another peer says: {en}",
-                "#{name} の招待にあるデバイスからは、まだ応答がありません。別のピアからの情報: {ja}"
-            )
-        }
-        _ => words!(
-            "no member of #{name} has answered yet",
-            "#{name} のメンバーからは、まだ応答がありません"
-        ),
-    };
-    Failure::new(Code::Network, message).hint(
-        "keep your node running, it goes on asking: kukuri up",
-        "ノードを動かし続けてください。頼み続けます: kukuri up",
-    )
 }
 
 /// `kukuri topic members`

@@ -374,6 +374,10 @@ impl<'a> Sending<'a> {
         console: Console,
         mut post: PostView,
     ) -> Result<(), Failure> {
+        if self.view.joining.is_some() {
+            console.answer(&post, |_| render::joining::kept_message())?;
+            return self.check_receipt(post.state, &post.files);
+        }
         self.follow_post(console, &mut post).await?;
         let confirmed = self.check_receipt(post.state, &post.files);
         // This device may have heard of a timer while it waited. After a failure, the next `read` says so.

@@ -94,6 +94,17 @@ pub async fn show(
             }
         },
     )?;
+    for synced in topics.iter().filter(|it| it.mailbox.is_some()) {
+        // The sync has happened, also if the topic was left meanwhile.
+        if let Ok(topic) = client
+            .topic(TopicRef::IdPrefix(synced.topic_id.to_string()))
+            .await
+        {
+            for notice in render::joining::notices(&topic) {
+                console.remark(&format!("#{}: {notice}", topic.name));
+            }
+        }
+    }
     let may_suffice = !synced.has_met() && synced.has_read_mailbox() && synced.cause().is_none();
     check(&synced).map_err(|failure| {
         if !may_suffice {

@@ -58,6 +58,7 @@ pub async fn run(args: &ProfileArgs, command: &TopicCommand) -> Result<(), Failu
             without,
             local_name,
             through_public,
+            mailbox,
             ..
         } => {
             members::create_from(
@@ -67,6 +68,7 @@ pub async fn run(args: &ProfileArgs, command: &TopicCommand) -> Result<(), Failu
                 without,
                 parsed(local_name)?,
                 *through_public,
+                mailbox,
             )
             .await
         }
@@ -74,11 +76,15 @@ pub async fn run(args: &ProfileArgs, command: &TopicCommand) -> Result<(), Failu
             name,
             local_name,
             if_missing: true,
+            mailbox,
             ..
-        } => members::create_if_missing(args, name, parsed(local_name)?).await,
+        } => members::create_if_missing(args, name, parsed(local_name)?, mailbox).await,
         TopicCommand::Create {
-            name, local_name, ..
-        } => members::create(args, name, parsed(local_name)?).await,
+            name,
+            local_name,
+            mailbox,
+            ..
+        } => members::create(args, name, parsed(local_name)?, mailbox).await,
         TopicCommand::Invite(options) => members::invites::invite(args, options).await,
         TopicCommand::Accept(AcceptArgs {
             request: Some(request),

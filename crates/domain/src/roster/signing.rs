@@ -14,7 +14,8 @@ use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
 
 use super::{Call, Claim, InviteKey, KeySignature, MemberKey, SignerKey};
 use crate::{
-    event::{AuthorId, Draft, ShapeError, VerifiedEvent},
+    event::{AuthorId, DeviceId, Draft, ShapeError, VerifiedEvent},
+    mailbox::{Address, Tweak},
     peer::PeerId,
     topic::GroupId,
 };
@@ -101,6 +102,11 @@ signing_key! {
     InviteSecret => InviteKey
 }
 
+signing_key! {
+    /// The key that writes at an invite's address in the mailbox. Every holder of the ticket has it.
+    RequestSecret => AuthorId
+}
+
 impl OwnerSecret {
     /// Signs a statement of the owner.
     ///
@@ -165,13 +171,43 @@ impl InviteSecret {
         let event = self.0.sign(claim.draft(group, member))?;
         Ok(KeySignature::of(&event.into_signed()))
     }
+
+    /// Derives the key of [`InviteKey::mailbox_address`].
+    pub fn for_requests(&self, group: GroupId) -> Option<RequestSecret> {
+        let tweak = Tweak::for_address(group, DeviceId(self.key().0));
+        RequestSecret::new(*tweak.apply_to_secret(self.expose())?)
+    }
+}
+
+impl InviteKey {
+    /// The address at which a request to join by this invite waits: the one that the key would have as a device.
+    pub fn mailbox_address(&self, group: GroupId) -> Option<Address> {
+        group.mailbox_address(DeviceId(self.0))
+    }
+}
+
+impl RequestSecret {
+    /// Signs a parcel.
+    ///
+    /// # Errors
+    /// [`ShapeError`].
+    pub fn sign(&self, draft: Draft) -> Result<VerifiedEvent, ShapeError> {
+        self.0.sign(draft)
+    }
+
+    /// Seals a text for `reader` by NIP-44, with a random `nonce`. Returns `None` if `reader` is no key.
+    pub fn seal(&self, text: &str, reader: Address, nonce: [u8; 32]) -> Option<String> {
+        let secret = SecretKey::from_slice(self.expose()).ok()?;
+        let reader = PublicKey::from_byte_array(reader.0);
+        nip44::encrypt_with_nonce(&secret, &reader, text, nip44::Nonce::V2(nonce)).ok()
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::{
-        event::{DeviceId, EventId},
+        event::EventId,
         roster::{Act, Join, Statement},
         time::UnixMs,
     };

@@ -9,16 +9,15 @@ use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use thiserror::Error;
 use zeroize::{Zeroize, Zeroizing};
 
-use super::InviteSecret;
+use super::{Appendix, InviteSecret};
 use crate::{
     codec::decode_body,
     event::AuthorId,
     limits::{TICKET_ADDRESSES_MAX, TICKET_BYTES_MAX, TICKET_PEERS_MAX},
     peer::{PeerAddress, PeerId, PeerSpec},
     secret_text::{
-        self, FindError, PAIRING_PREFIX, SECRET_TEXT_BYTES_MAX, SecretKind, TICKET_PREFIX,
+        self, FindError, PAIRING_PREFIX, Rest, SECRET_TEXT_BYTES_MAX, SecretKind, TICKET_PREFIX,
     },
-    shared_text::SharedText,
     topic::{GroupId, TopicName},
 };
 
@@ -44,26 +43,19 @@ pub struct Ticket {
     pub once: bool,
     /// Whom to ask, the inviter's own devices first.
     pub peers: Vec<PeerSpec>,
+    /// What it says about the topic's title and mailbox.
+    pub appendix: Appendix,
 }
 
-/// What follows a ticket in its text. Version 0.5.0 reads the ticket and ignores this.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Appendix {
-    /// The title that an admin has given the topic. It is only shown, and nothing proves it.
-    pub title: Option<String>,
-}
-
-impl Appendix {
-    /// Reads the appendix of the ticket in a text. One that is missing, damaged or malformed counts as empty.
-    pub fn parse(text: &str) -> Self {
-        let bytes = secret_text::find_appendix(SecretKind::Ticket, text);
-        // Bytes behind the known fields are left for later versions.
-        let appendix = bytes.and_then(|bytes| postcard::from_bytes::<Self>(&bytes).ok());
-        let mut appendix = appendix.unwrap_or_default();
-        let title = appendix.title.and_then(|it| SharedText::Title.clean(&it));
-        appendix.title = title.filter(|title| !title.is_empty());
-        appendix
-    }
+/// A ticket as it stood in a text.
+#[derive(Debug)]
+pub struct ReadTicket {
+    /// The ticket.
+    pub ticket: Ticket,
+    /// The topic's name as the ticket spells it.
+    pub spelling: String,
+    /// Whether its appendix was cut or changed on the way, and so is missing.
+    pub is_cut: bool,
 }
 
 /// Why a text is no ticket.
@@ -128,18 +120,16 @@ impl Ticket {
     /// # Errors
     /// Those that a reader would have, so that nobody gets a ticket that fails.
     pub fn encode(&self, is_on_loopback: bool) -> Result<Zeroizing<String>, TicketError> {
-        self.encode_spelled(self.name.as_str(), &Appendix::default(), is_on_loopback)
+        self.encode_spelled(self.name.as_str(), is_on_loopback)
     }
 
-    /// The same with the name in this spelling, such as `Sato Family`, and with an appendix. A spelling of another
-    /// name is left out, and so is an appendix that would make the text longer than a ticket may be.
+    /// The same with the name in this spelling, such as `Sato Family`. A spelling of another name is left out.
     ///
     /// # Errors
     /// Those of [`encode`](Self::encode).
     pub fn encode_spelled(
         &self,
         spelling: &str,
-        appendix: &Appendix,
         is_on_loopback: bool,
     ) -> Result<Zeroizing<String>, TicketError> {
         self.check(is_on_loopback)?;
@@ -161,16 +151,7 @@ impl Ticket {
                 .map(|spec| (spec.peer, spec.addresses.clone()))
                 .collect(),
         };
-        let mut room = Zeroizing::new([0; TICKET_BYTES_MAX - 2 * secret_text::CHECK_BYTES]);
-        if *appendix != Appendix::default()
-            && let Ok(length) = postcard::to_slice(&body, &mut *room).map(|bytes| bytes.len())
-            && let (bytes, rest) = room.split_at_mut(length)
-            && let Ok(appendix) = postcard::to_slice(appendix, rest)
-        {
-            let text = secret_text::encode_with_appendix(TICKET_PREFIX, bytes, Some(&*appendix));
-            return Ok(text);
-        }
-        write(TICKET_PREFIX, &body)
+        write_with(TICKET_PREFIX, &body, self.appendix.encode().as_deref())
     }
 
     /// Finds the ticket in a text, such as a mail, a link or the output of a command. Only a node
@@ -179,15 +160,20 @@ impl Ticket {
     /// # Errors
     /// [`TicketError`].
     pub fn parse(text: &str, is_on_loopback: bool) -> Result<Self, TicketError> {
-        Ok(Self::parse_spelled(text, is_on_loopback)?.0)
+        Ok(Self::read(text, is_on_loopback)?.ticket)
     }
 
-    /// The same, with the name as the ticket spells it.
+    /// The same, with what only a preview needs.
     ///
     /// # Errors
     /// [`TicketError`].
-    pub fn parse_spelled(text: &str, is_on_loopback: bool) -> Result<(Self, String), TicketError> {
-        let mut body: Body = read(SecretKind::Ticket, text)?;
+    pub fn read(text: &str, is_on_loopback: bool) -> Result<ReadTicket, TicketError> {
+        let (mut body, rest): (Body, _) = read_with_rest(SecretKind::Ticket, text)?;
+        let appendix = match &rest {
+            Rest::Appendix(bytes) => Appendix::decode(bytes),
+            Rest::Nothing | Rest::Damaged => None,
+        };
+        let is_cut = appendix.is_none() && rest != Rest::Nothing;
         let peers = std::mem::take(&mut body.peers).into_iter();
         let ticket = Self {
             secret: InviteSecret::new(body.secret).ok_or(TicketError::Malformed)?,
@@ -199,9 +185,14 @@ impl Ticket {
             peers: peers
                 .map(|(peer, addresses)| PeerSpec { peer, addresses })
                 .collect(),
+            appendix: appendix.unwrap_or_default(),
         };
         ticket.check(is_on_loopback)?;
-        Ok((ticket, body.name.clone()))
+        Ok(ReadTicket {
+            ticket,
+            spelling: body.name.clone(),
+            is_cut,
+        })
     }
 
     fn check(&self, is_on_loopback: bool) -> Result<(), TicketError> {
@@ -221,16 +212,31 @@ impl Ticket {
 
 /// A ticket as text.
 pub(super) fn write(prefix: &str, body: &impl Serialize) -> Result<Zeroizing<String>, TicketError> {
+    write_with(prefix, body, None)
+}
+
+fn write_with(
+    prefix: &str,
+    body: &impl Serialize,
+    appendix: Option<&[u8]>,
+) -> Result<Zeroizing<String>, TicketError> {
     // Room for all at once: a growing buffer would leave copies of the secret behind.
     let mut room = Zeroizing::new([0; TICKET_BYTES_MAX - secret_text::CHECK_BYTES]);
     // Writing fails only when the buffer is full.
     let bytes = postcard::to_slice(body, &mut *room).map_err(|_| TicketError::TooLong)?;
-    Ok(secret_text::encode(prefix, bytes))
+    Ok(secret_text::encode_with(prefix, bytes, appendix))
 }
 
 /// Finds a ticket of the `wanted` kind in a text and decodes its fields.
 pub(super) fn read<B: DeserializeOwned>(wanted: SecretKind, text: &str) -> Result<B, TicketError> {
-    let bytes = secret_text::find(wanted, text).map_err(|error| match error {
+    Ok(read_with_rest(wanted, text)?.0)
+}
+
+fn read_with_rest<B: DeserializeOwned>(
+    wanted: SecretKind,
+    text: &str,
+) -> Result<(B, Rest), TicketError> {
+    let (bytes, rest) = secret_text::find_with_rest(wanted, text).map_err(|error| match error {
         FindError::Missing if wanted == SecretKind::Pairing => TicketError::DevicePrefix,
         FindError::Missing => TicketError::Prefix,
         FindError::Damaged => TicketError::Damaged,
@@ -240,7 +246,8 @@ pub(super) fn read<B: DeserializeOwned>(wanted: SecretKind, text: &str) -> Resul
         FindError::OtherKind(found) => TicketError::OtherKind { found, wanted },
     })?;
     // `decode_body` has only this one error.
-    decode_body(&bytes).map_err(|_| TicketError::Malformed)
+    let body = decode_body(&bytes).map_err(|_| TicketError::Malformed)?;
+    Ok((body, rest))
 }
 
 pub(super) fn check_address(
@@ -297,6 +304,7 @@ mod tests {
                 peer: PEER,
                 addresses: addresses.collect::<Result<_, _>>().expect("addresses"),
             }],
+            appendix: Appendix::default(),
         }
     }
 
@@ -338,45 +346,12 @@ mod tests {
 
         let ticket = ticket(&["192.168.1.4:4001"]);
         for (spelling, expected) in [("HoMe", "HoMe"), ("Your Bank", "home")] {
-            let text = ticket.encode_spelled(spelling, &titled("The Satos"), false);
-            let text = text.expect("a ticket");
-            let parsed = Ticket::parse_spelled(&text, false);
-            assert_eq!(parsed, Ok((ticket.clone(), expected.to_owned())));
+            let text = ticket.encode_spelled(spelling, false).expect("a ticket");
+            let parsed = Ticket::read(&text, false).expect("a ticket");
+            assert_eq!((&parsed.ticket, &parsed.spelling[..]), (&ticket, expected));
             let released: Released = read(SecretKind::Ticket, &text).expect("readable");
             assert_eq!(released.2, ticket.name);
         }
-    }
-
-    fn titled(title: &str) -> Appendix {
-        Appendix {
-            title: Some(title.to_owned()),
-        }
-    }
-
-    #[test]
-    fn an_appendix_reads_back_and_a_wrong_one_spoils_no_ticket() {
-        let ticket = ticket(&["192.168.1.4:4001"]);
-        let bare = text(&ticket);
-        let encode = |title: &str| {
-            let text = ticket.encode_spelled("home", &titled(title), false);
-            text.expect("a ticket").to_string()
-        };
-        let text = encode("佐藤家");
-        assert!(text.starts_with(&bare));
-        for form in [text.to_uppercase(), format!("Come: <{text}> and write")] {
-            assert_eq!(Appendix::parse(&form), titled("佐藤家"), "{form}");
-        }
-        assert_eq!(SecretKind::redact(&format!("{text} ok"), "-"), "- ok");
-        for at in bare.len()..text.len() {
-            let other = if &text[at..=at] == "a" { "b" } else { "a" };
-            let changed = format!("{}{other}{}", &text[..at], &text[at + 1..]);
-            for wrong in [&changed, &text[..at]] {
-                assert_eq!(Appendix::parse(wrong), Appendix::default(), "{wrong}");
-                assert_eq!(Ticket::parse(wrong, false), Ok(ticket.clone()));
-            }
-        }
-        assert_eq!(Appendix::parse(&encode("a\u{1b}[2J")), Appendix::default());
-        assert_eq!(encode(&"a".repeat(TICKET_BYTES_MAX)), bare);
     }
 
     #[test]
@@ -445,7 +420,6 @@ mod tests {
             bytes in prop_oneof![vec(any::<u8>(), 0..300), vec(0..2_u8, 0..5)],
         ) {
             prop_assert!(Ticket::parse(&text, false).is_err());
-            prop_assert_eq!(Appendix::parse(&text), Appendix::default());
             // With the right hash, so that the fields are read.
             let start = [&[1; 64][..], &[4], b"home", &[3; 32]].concat();
             for body in [bytes.clone(), [start, bytes].concat()] {

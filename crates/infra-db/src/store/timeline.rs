@@ -4,7 +4,8 @@ use std::{collections::BTreeSet, ops::RangeInclusive};
 
 use async_trait::async_trait;
 use kukuri_domain::{
-    AuthorId, EventId, EventOrder, TopicId, UnixMs, event::Profile, search::SearchQuery,
+    AuthorId, EventId, EventOrder, SignedEvent, TopicId, UnixMs, event::Profile,
+    search::SearchQuery,
 };
 use kukuri_ports::{
     ExpiringPost, InboxItem, Page, SearchHit, StoreError, StoredArrivals, StoredPost,
@@ -15,7 +16,7 @@ use rusqlite::{Connection, Row, params};
 use super::log::count_dated_ahead;
 use crate::{
     arrivals,
-    convert::{author_id, event_order, from_column, number, to_column},
+    convert::{author_id, event_order, from_column, number, signed_event, to_column},
     database::Database,
     edits,
     expiry::{self, is_there},
@@ -194,6 +195,16 @@ impl Timeline for Database {
     ) -> Result<Option<StoredProfile>, StoreError> {
         let told = [author.0, topic.0];
         self.read(move |conn| sql::first(conn, posts::PROFILE_IN, told, posts::profile))
+            .await
+    }
+
+    async fn profile_event(
+        &self,
+        topic: TopicId,
+        author: AuthorId,
+    ) -> Result<Option<SignedEvent>, StoreError> {
+        let told = [author.0, topic.0];
+        self.read(move |conn| sql::first(conn, posts::PROFILE_EVENT, told, signed_event))
             .await
     }
 

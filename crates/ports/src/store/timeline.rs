@@ -166,6 +166,16 @@ pub trait Timeline: Send + Sync {
         author: AuthorId,
     ) -> Result<Option<StoredProfile>, StoreError>;
 
+    /// The event that holds the profile which [`profile_in`](Self::profile_in) returns.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn profile_event(
+        &self,
+        topic: TopicId,
+        author: AuthorId,
+    ) -> Result<Option<SignedEvent>, StoreError>;
+
     /// Whether an author has posted in this topic, or published their profile there.
     ///
     /// # Errors

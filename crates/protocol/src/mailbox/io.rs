@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kukuri_domain::{
     AuthorId, DeviceId, EventId, PeerId, SignedEvent, TopicId, UnixMs,
     mailbox::{Address, Contents, ParcelLabel, RelayUrl},
-    roster::EpochSecret,
+    roster::{EpochSecret, InviteKey, RequestSecret},
     topic::GroupId,
 };
 use kukuri_ports::{FromRelay, RelayError, ToRelay};
@@ -77,7 +77,7 @@ pub enum TopicInput {
     Opened(Vec<Option<Parcel>>),
     /// Outcome of [`Job::Load`].
     Loaded(Box<Snapshot>),
-    /// Outcome of [`Job::Merge`]: it is stored.
+    /// Outcome of [`Job::Merge`] and [`Job::Review`]: it is stored.
     Merged,
     /// Outcome of [`Job::Take`]: all is stored but these events, which the topic has refused.
     Taken(BTreeSet<EventId>),
@@ -103,7 +103,12 @@ pub enum Effect {
     Cleared(TopicId, RelayUrl),
     /// A relay's parcels for this topic have just been read completely, and its clock agrees with
     /// ours.
-    Read(TopicId),
+    Read {
+        /// The topic.
+        topic: TopicId,
+        /// Whether this device is a member, and so has read and stored the parcels of every other one.
+        is_in: bool,
+    },
     /// These own events have come into the mailbox, or are no longer known to be there. Newest first.
     DotsChanged(TopicId, Vec<EventId>),
     /// A relay has failed or recovered, or a topic's users or pause have changed.
@@ -132,6 +137,23 @@ pub enum Job {
     Load(BTreeSet<EventId>),
     /// Store the other contents of the parcels.
     Take(Mail),
+    /// Let the membership review its invites.
+    Review(Findings),
+}
+
+/// What a [review](crate::membership::Review) gets from the mailbox.
+#[derive(Debug)]
+pub struct Findings {
+    /// The events in the requests of the open invites. Nobody has checked them.
+    pub requests: Vec<SignedEvent>,
+    /// Whether the mailbox is on and not paused.
+    pub may_admit: bool,
+    /// Whether a relay was read.
+    pub is_read: bool,
+    /// The open invites whose time is over.
+    pub expired: Vec<InviteKey>,
+    /// The closed invites that need no further blank parcel.
+    pub blanked: Vec<InviteKey>,
 }
 
 /// A genuine parcel.
@@ -190,9 +212,13 @@ pub struct Snapshot {
     pub for_own_devices: Vec<SignedEvent>,
     /// Whether this device's clock may be ahead, so that the members may refuse what it has just written.
     pub is_clock_doubted: bool,
-    /// While this device waits to be let into a direct message, the other person's devices that may let it in. They
-    /// stand in for the members, which only the log could name (ADR 0112).
+    /// While this device waits to be let in, the devices that may admit it. They stand in for the members, which only
+    /// the log could name (ADR 0112).
     pub inviters: Option<BTreeSet<DeviceId>>,
+    /// The user's profile, for the request of a device that waits by a kept invite.
+    pub profile: Option<SignedEvent>,
+    /// The events that a newcomer needs first, whoever wrote them: the members' profiles and the topic's settings.
+    pub welcome: Vec<SignedEvent>,
 }
 
 /// A parcel before it is sealed.
@@ -204,4 +230,6 @@ pub struct UnsealedParcel {
     pub contents: Contents,
     /// The addresses that get a slot. Without any, the parcel is blank.
     pub readers: Vec<Address>,
+    /// The key that writes it if it is a request, in place of this device's.
+    pub invite: Option<RequestSecret>,
 }

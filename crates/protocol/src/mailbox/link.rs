@@ -287,7 +287,10 @@ impl Link {
         dial.sealing = Some(Sealing {
             topic,
             version,
-            parcel: OwnParcel::new(unsealed.label, contents),
+            parcel: OwnParcel {
+                invite: unsealed.invite.as_ref().map(|key| key.key()),
+                ..OwnParcel::new(unsealed.label, contents)
+            },
         });
         Some(dial.id)
     }

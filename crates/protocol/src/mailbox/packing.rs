@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kukuri_domain::{
     EventId, SignedEvent, UnixMs,
     limits::{MAILBOX_PARCELS, PARCEL_EVENTS_BYTES_MAX, PARCEL_LIFE_MS_LEAST},
-    mailbox::{Contents, HEAD, ParcelLabel, SMALL_COPY_KIND, packed_len},
+    mailbox::{Address, Contents, HEAD, ParcelLabel, SMALL_COPY_KIND, packed_len},
 };
 
 use super::{
@@ -26,6 +26,8 @@ pub(super) struct OwnParcel {
     pub(super) label: ParcelLabel,
     /// `None` if it is blank, or does not open.
     pub(super) summary: Option<Summary>,
+    /// The address of its invite, if it is a request.
+    pub(super) invite: Option<Address>,
 }
 
 /// The ids in a parcel.
@@ -60,6 +62,8 @@ pub(super) enum Load {
     Events(Vec<EventId>),
     /// The wanted side parcel with this index.
     Side(usize),
+    /// The request at this address of an invite: this device's own, or a blank one.
+    Request(Address),
 }
 
 impl OwnParcel {
@@ -74,7 +78,11 @@ impl OwnParcel {
             epoch: contents.secret.as_ref().map(|(epoch, _)| *epoch),
             receipts: contents.receipts.iter().copied().collect(),
         });
-        Self { label, summary }
+        Self {
+            label,
+            summary,
+            invite: None,
+        }
     }
 
     /// The events that it holds for the members. A side parcel has none.
@@ -102,7 +110,7 @@ impl OwnParcel {
             && Safeguard::ResealParcels.is_on()
     }
 
-    fn needs_renewal(&self, now: UnixMs) -> bool {
+    pub(super) fn needs_renewal(&self, now: UnixMs) -> bool {
         let life_ms = self.label.expires_at.0.saturating_sub(now.0);
         !(PARCEL_LIFE_MS_LEAST..=LIFE_MS_MAX).contains(&life_ms) && Safeguard::RenewParcels.is_on()
     }
@@ -130,9 +138,14 @@ pub(super) fn plan(
             receipts.extend(wanted.receipts.iter().filter(|id| !held.contains(id)));
             receipts.retain(|_| !wanted.has_lost_device());
             let head = plan_head(own.get(&HEAD), wanted, receipts, now);
-            head.into_iter()
-                .chain(pack(role, own, wanted, now))
-                .collect()
+            let mut plan = Vec::from_iter(head.into_iter().chain(pack(role, own, wanted, now)));
+            // Until these parcels are written, a newcomer waits for them.
+            for due in plan.iter_mut().filter(|_| wanted.is_awaited) {
+                if matches!(due.urgency, Urgency::Upkeep | Urgency::Erase) {
+                    due.urgency = Urgency::Post;
+                }
+            }
+            plan
         }
         (Role::Leave, Some(wanted)) => {
             let head = own.get(&HEAD).and_then(blank);

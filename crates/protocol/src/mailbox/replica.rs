@@ -16,7 +16,8 @@ use super::{
     budget::Urgency,
     connection::ANSWER_MS,
     link::Link,
-    packing::{self, Due, OwnParcel, OwnParcels},
+    packing::{self, Due, Load, OwnParcel, OwnParcels},
+    requests::{Invites, REQUEST, Request, RequestState},
     wanted::{DAY_MS, LIFE_MS_MAX, Wanted},
 };
 
@@ -47,6 +48,8 @@ pub(super) struct Replica {
     heads: BTreeMap<Address, Head>,
     /// The decrypted parcels whose contents are not stored yet.
     pub(super) waiting: BTreeMap<ParcelId, Waiting>,
+    /// The requests, by the addresses of their invites.
+    pub(super) requests: BTreeMap<Address, Request>,
     pub(super) due: Vec<Due>,
     /// The time since which some parcel has always been due.
     due_since_ms: u64,
@@ -111,6 +114,7 @@ impl Replica {
             receipts: BTreeMap::new(),
             heads: BTreeMap::new(),
             waiting: BTreeMap::new(),
+            requests: BTreeMap::new(),
             due: Vec::new(),
             due_since_ms: now.mono_ms,
             receipts_at_ms: 0,
@@ -226,10 +230,29 @@ impl Replica {
         true
     }
 
+    /// Keeps the request at the address of an invite, unless a later one has come.
+    pub(super) fn add_request(&mut self, invite: Address, parcel: Parcel) {
+        let label = parcel.label;
+        let key = (invite, label.number);
+        if label.number != REQUEST || self.read.dates.get(&key) >= Some(&label.created_at) {
+            return;
+        }
+        self.read.dates.insert(key, label.created_at);
+        let request = Request {
+            parcel: OwnParcel::new(label, parcel.contents.as_ref()),
+            is_blank: parcel.is_blank,
+            unseen: parcel.contents.map(|it| it.events).unwrap_or_default(),
+        };
+        self.requests.insert(invite, request);
+    }
+
     /// Ends the fetch of an address, and forgets the parcels that the relay did not return.
     pub(super) fn end_fetch(&mut self, address: Address, is_own: bool) {
         self.read.asked.remove(&address);
         let has = |number: u8| self.read.dates.contains_key(&(address, number));
+        if !has(REQUEST) {
+            self.requests.remove(&address);
+        }
         if is_own {
             self.own.retain(|number, _| has(*number));
         } else if !has(HEAD) {
@@ -287,6 +310,15 @@ impl Replica {
 
     /// Records that the relay has returned a parcel that was just written.
     pub(super) fn add_stored(&mut self, parcel: OwnParcel, now: Now) {
+        if let Some(invite) = parcel.invite {
+            let request = Request {
+                is_blank: parcel.summary.is_none(),
+                parcel,
+                unseen: Vec::new(),
+            };
+            self.requests.insert(invite, request);
+            return;
+        }
         if parcel.label.number == HEAD {
             self.receipts_at_ms = now.mono_ms + RECEIPTS_EVERY_MS;
         }
@@ -305,7 +337,7 @@ impl Replica {
         self.receipts_at_ms = 0;
     }
 
-    pub(super) fn plan(&mut self, wanted: Option<&Wanted>, now: Now) {
+    pub(super) fn plan(&mut self, wanted: Option<&Wanted>, invites: &Invites, now: Now) {
         if self.due.is_empty() {
             self.due_since_ms = now.mono_ms;
         }
@@ -316,6 +348,45 @@ impl Replica {
             self.receipts.values().copied().collect(),
             now.unix,
         );
+        if let Some(wanted) = wanted.filter(|it| it.may_write() && self.role == Role::Use) {
+            let request = self.plan_request(wanted, invites, now);
+            self.due.extend(request);
+        }
+    }
+
+    /// Plans this device's own request, or else a blank one. That comes after all other parcels, because a newcomer
+    /// who finds it without her admission is told that the invite is no longer valid.
+    fn plan_request(&self, wanted: &Wanted, invites: &Invites, now: Now) -> Option<Due> {
+        if let Some(awaited) = &invites.awaited {
+            let request = self.requests.get(&awaited.secret.key());
+            let head = self.heads.get(&awaited.maker);
+            if let Some(due) = awaited.plan(request, wanted.members.is_in, head, now.unix) {
+                return Some(due);
+            }
+        }
+        let is_last = self.due.iter().all(|due| due.urgency == Urgency::Receipts);
+        let address = invites.find_unblanked(&self.requests).filter(|_| is_last)?;
+        Some(Due {
+            number: REQUEST,
+            urgency: if wanted.is_awaited {
+                Urgency::Post
+            } else {
+                Urgency::Erase
+            },
+            load: Load::Request(address),
+        })
+    }
+
+    /// How far this device's request has come at this relay.
+    pub(super) fn judge_request(&self, invites: &Invites, now: Now) -> Option<RequestState> {
+        let awaited = invites.awaited.as_ref().filter(|_| self.is_known(now))?;
+        let request = self.requests.get(&awaited.secret.key());
+        if awaited.is_refused(request) {
+            return Some(RequestState::Refused);
+        }
+        let has_maker = self.users(now).any(|(address, _)| address == awaited.maker);
+        let is_deposited = self.due.is_empty() && awaited.is_deposited(request, now.unix);
+        (has_maker && is_deposited).then_some(RequestState::Deposited)
     }
 
     /// Returns the most urgent parcel, and the time since which some parcel has been due.

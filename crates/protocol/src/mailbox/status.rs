@@ -16,10 +16,11 @@ use kukuri_ports::COMPLETE_SHOWN_MAX;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Mailboxes, Outcome, Pause, Role,
+    Mailboxes, Outcome, Pause, RequestState, Role,
     budget::Urgency,
     link::Link,
     replica::{Head, Replica},
+    requests::Invites,
     topic::Topic,
     wanted::{DAY_MS, Wanted},
 };
@@ -65,6 +66,8 @@ pub struct Evidence {
     pub is_clock_doubted: bool,
     /// The reason why posts are kept out of the mailbox, if any.
     pub pause: Option<Pause>,
+    /// How far the request has come with which this device waits by a kept invite.
+    pub request: Option<RequestState>,
 }
 
 /// Where a relay stands for one topic.
@@ -101,6 +104,7 @@ impl Evidence {
         replicas: impl Iterator<Item = (&'a RelayUrl, &'a Replica)>,
         wanted: &Wanted,
         addresses: &BTreeMap<Address, DeviceId>,
+        invites: &Invites,
         now: Now,
     ) -> Self {
         let members = &wanted.members;
@@ -111,6 +115,7 @@ impl Evidence {
         let mut deposited = BTreeSet::new();
         let mut latest = BTreeMap::<AuthorId, Head>::new();
         for (url, replica) in replicas {
+            evidence.request = evidence.request.max(replica.judge_request(invites, now));
             if replica.role != Role::Use || !replica.is_known(now) || !members.is_in {
                 continue;
             }
@@ -202,6 +207,7 @@ impl Evidence {
             || self.runs_twice != before.runs_twice
             || self.is_clock_doubted != before.is_clock_doubted
             || self.pause != before.pause
+            || self.request != before.request
     }
 }
 
@@ -255,7 +261,7 @@ impl Mailboxes {
     /// failed relay is not waited for, unless it is being dialled early and no other relay works.
     pub fn is_settled(&self, topic: Option<TopicId>, now: Now) -> bool {
         // The messages of a direct message that is not open yet travel in other topics.
-        let topic = topic.filter(|id| !self.topics.get(id).is_some_and(Topic::is_waiting));
+        let topic = topic.filter(|id| !self.topics.get(id).is_some_and(Topic::is_unopened_talk));
         let mut topics = self
             .topics
             .iter()

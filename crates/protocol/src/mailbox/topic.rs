@@ -5,6 +5,8 @@
 //! an event before the statements that came with it are applied. Otherwise a relay could drop a
 //! removal and deliver a post, which this device would pass on to the removed member.
 
+mod admissions;
+
 use std::{
     collections::{BTreeMap, BTreeSet},
     mem,
@@ -25,6 +27,7 @@ use super::{
     link::{Link, Progress},
     packing::{Due, Load, OwnParcel},
     replica::{ParcelId, Replica, Waiting},
+    requests::Invites,
     status::Evidence,
     wanted::Wanted,
 };
@@ -57,6 +60,9 @@ pub(super) struct Topic {
     addresses: BTreeMap<Address, DeviceId>,
     /// The addresses that have left since they were fetched, each with the statement of its leave.
     leavers: BTreeMap<Address, EventId>,
+    invites: Invites,
+    /// The events of requests whose review has failed.
+    unreviewed: Vec<SignedEvent>,
     began_at: UnixMs,
     arrived: Vec<Arrival>,
     job: Option<Running>,
@@ -66,6 +72,8 @@ pub(super) struct Topic {
     must_load: bool,
     has_commits: bool,
     loaded_ms: u64,
+    /// The time from the last load until an open invite ends, which makes a review due.
+    invite_ends_in_ms: u64,
     retry_at_ms: Option<u64>,
     must_plan: bool,
     /// The changes that the next review will report.
@@ -91,6 +99,8 @@ enum Running {
     Merge(Vec<RelayUrl>),
     Load,
     Take(Vec<(RelayUrl, ParcelId)>),
+    /// The events of the requests.
+    Review(Vec<SignedEvent>),
 }
 
 /// The changes that a [`review`](Topic::review) has found.
@@ -112,6 +122,8 @@ impl Topic {
             wanted: None,
             addresses: BTreeMap::new(),
             leavers: BTreeMap::new(),
+            invites: Invites::default(),
+            unreviewed: Vec::new(),
             began_at: now.unix,
             arrived: Vec::new(),
             job: None,
@@ -119,6 +131,7 @@ impl Topic {
             must_load: true,
             has_commits: false,
             loaded_ms: 0,
+            invite_ends_in_ms: u64::MAX,
             retry_at_ms: None,
             must_plan: false,
             changes: Changes::default(),
@@ -145,9 +158,9 @@ impl Topic {
         self.replicas.get(url)
     }
 
-    /// Whether this device waits to be let in.
-    pub(super) fn is_waiting(&self) -> bool {
-        self.wanted.as_ref().is_some_and(|it| it.is_waiting)
+    /// Whether this device waits to be let into a direct message.
+    pub(super) fn is_unopened_talk(&self) -> bool {
+        self.wanted.as_ref().is_some_and(|it| it.is_waiting) && self.invites.awaited.is_none()
     }
 
     pub(super) fn is_over(&self) -> bool {
@@ -216,7 +229,9 @@ impl Topic {
                 self.must_load = true;
             }
             TopicInput::Failed => {
-                self.job = None;
+                if let Some(Running::Review(requests)) = self.job.take() {
+                    self.unreviewed = requests;
+                }
                 self.retry_later(now);
             }
         }
@@ -280,22 +295,27 @@ impl Topic {
             self.forget_read(url, now);
             return false;
         }
-        let Some(replica) = self.replicas.get_mut(url).filter(|it| it.is_read_due(now)) else {
+        let Some(replica) = self.replica(url).filter(|it| it.is_read_due(now)) else {
             return false;
         };
-        let others = self
-            .addresses
-            .keys()
-            .filter(|_| replica.role != Role::Clear);
-        let addresses = others.copied().chain([self.own]).collect();
-        replica.begin_read(connection, addresses, now);
+        let others = self.list_read().filter(|_| replica.role != Role::Clear);
+        let addresses = others.chain([self.own]).collect();
+        if let Some(replica) = self.replicas.get_mut(url) {
+            replica.begin_read(connection, addresses, now);
+        }
         true
+    }
+
+    /// The addresses that are read: those with access, those of invites, and that of an awaited invite's maker.
+    fn list_read(&self) -> impl Iterator<Item = Address> {
+        let devices = self.addresses.keys().copied();
+        devices.chain(self.invites.addresses())
     }
 
     pub(super) fn subscribed_at(&self, url: &RelayUrl) -> impl Iterator<Item = Address> {
         let is_used = self.uses(url) && self.replicas[url].role == Role::Use;
         // Subscribe to the own address too, to notice if the profile has been copied.
-        self.addresses.keys().copied().filter(move |_| is_used)
+        self.list_read().filter(move |_| is_used)
     }
 
     pub(super) fn take_unread(&mut self, url: &RelayUrl) -> Option<Address> {
@@ -323,7 +343,8 @@ impl Topic {
             }
             // The relay may or may not have the parcel now, so fetch the own address again.
             Report::NotStored(RelayError::NotKept | RelayError::Silent) => {
-                return replica.add_unread(self.own, now);
+                let written = self.invites.addresses().chain([self.own]);
+                return written.for_each(|address| replica.add_unread(address, now));
             }
             Report::NotStored(_) => return,
             Report::NotFetched(address) => return replica.add_unread(address, now),
@@ -354,6 +375,10 @@ impl Topic {
                 let Some(parcel) = parcel else {
                     continue;
                 };
+                if self.invites.addresses().any(|invite| invite == writer) {
+                    replica.add_request(writer, parcel);
+                    continue;
+                }
                 let label = parcel.label;
                 let is_copys = writer == self.own && arrival.fetched.is_none();
                 if is_copys && replica.has_sent(label, event.id()) {
@@ -457,7 +482,7 @@ impl Topic {
         } else {
             LOAD_EVERY_MS
         };
-        Some(self.loaded_ms + after_ms)
+        Some(self.loaded_ms + after_ms.min(self.invite_ends_in_ms))
     }
 
     fn load_job(&mut self) -> (Running, Job) {
@@ -471,9 +496,15 @@ impl Topic {
         (Running::Load, Job::Load(held))
     }
 
-    fn set_wanted(&mut self, snapshot: Snapshot, now: Now) {
+    fn set_wanted(&mut self, mut snapshot: Snapshot, now: Now) {
+        let invites = Invites::new(
+            self.group,
+            &snapshot.members.invites,
+            snapshot.profile.take(),
+        );
         let wanted = Wanted::new(snapshot, now.unix);
-        let devices = wanted.members.devices.keys();
+        let maker = wanted.members.invites.awaited.iter().map(|it| &it.maker);
+        let devices = wanted.members.devices.keys().chain(maker);
         let known = BTreeMap::from_iter(
             self.addresses
                 .iter()
@@ -487,13 +518,12 @@ impl Topic {
             ))
         };
         let addresses = BTreeMap::from_iter(devices.filter_map(address_of));
-        let new = addresses
-            .keys()
-            .filter(|it| !self.addresses.contains_key(it));
-        for address in new.filter(|_| Safeguard::ReadNewAddresses.is_on()) {
+        let read = BTreeSet::from_iter(self.list_read());
+        let new = addresses.keys().copied().chain(invites.addresses());
+        for address in new.filter(|it| !read.contains(it) && Safeguard::ReadNewAddresses.is_on()) {
             let replicas = self.replicas.values_mut();
             for replica in replicas.filter(|replica| replica.role != Role::Clear) {
-                replica.add_unread(*address, now);
+                replica.add_unread(address, now);
             }
         }
         let leaves = &wanted.members.leaves;
@@ -507,8 +537,19 @@ impl Topic {
             replica
                 .receipts
                 .retain(|(writer, _), _| addresses.contains_key(writer));
+            let requests = &mut replica.requests;
+            requests.retain(|address, _| invites.addresses().any(|it| it == *address));
         }
         self.addresses = addresses;
+        let ends = invites
+            .open
+            .values()
+            .flat_map(|it| [it.ends_at, it.lapses_at]);
+        let ends_in_ms = ends
+            .flatten()
+            .filter_map(|end| end.0.checked_sub(now.unix.0));
+        self.invite_ends_in_ms = ends_in_ms.filter(|ms| *ms > 0).min().unwrap_or(u64::MAX);
+        self.invites = invites;
         self.changes.has_new_post |= self
             .wanted
             .as_ref()
@@ -589,7 +630,10 @@ impl Topic {
         let replicas = self.replicas.iter();
         for (url, replica) in replicas.filter(|(_, it)| it.role == Role::Use) {
             for (id @ (writer, _), parcel @ Waiting { contents, .. }) in &replica.waiting {
-                let device = self.addresses.get(writer).map(|id| &members.devices[id]);
+                let device = self
+                    .addresses
+                    .get(writer)
+                    .and_then(|id| members.devices.get(id));
                 let has_left = || {
                     self.leavers
                         .get(writer)
@@ -666,7 +710,7 @@ impl Topic {
         }
         let mut changes = mem::take(&mut self.changes);
         for replica in self.replicas.values_mut() {
-            replica.plan(self.wanted.as_ref(), now);
+            replica.plan(self.wanted.as_ref(), &self.invites, now);
         }
         let is_cleared = |_: &RelayUrl, replica: &mut Replica| {
             replica.role != Role::Use && replica.read_ended_ms().is_some() && replica.due.is_empty()
@@ -683,7 +727,7 @@ impl Topic {
                 .replicas
                 .iter()
                 .filter(|(url, _)| !links.get(*url).is_some_and(Link::clock_differs));
-            let evidence = Evidence::gather(replicas, wanted, &self.addresses, now);
+            let evidence = Evidence::gather(replicas, wanted, &self.addresses, &self.invites, now);
             let before = mem::replace(&mut self.evidence, evidence);
             changes.dots = self.evidence.changed_dots(&before, wanted);
             changes.is_status_changed = self.evidence.differs_in_status(&before);
@@ -704,7 +748,11 @@ impl Topic {
     }
 
     pub(super) fn compose(&self, url: &RelayUrl, due: &Due, now: Now) -> Option<UnsealedParcel> {
-        let old = self.replica(url)?.own.get(&due.number);
+        let replica = self.replica(url)?;
+        let old = match due.load {
+            Load::Request(invite) => replica.requests.get(&invite).map(|it| &it.parcel),
+            _ => replica.own.get(&due.number),
+        };
         let old = old.filter(|_| Safeguard::DateParcelsLater.is_on());
         let earliest = old.map_or(0, |old| old.label.created_at.saturating_add(1));
         let mut unsealed = UnsealedParcel {
@@ -715,9 +763,11 @@ impl Topic {
             },
             contents: Contents::default(),
             readers: Vec::new(),
+            invite: None,
         };
         let wanted = match (&due.load, &self.wanted) {
             (Load::Blank, _) => return Some(unsealed),
+            (Load::Request(invite), _) => return self.invites.fill(unsealed, *invite, self.own),
             (_, wanted) => wanted.as_ref()?,
         };
         let contents = &mut unsealed.contents;

@@ -83,7 +83,7 @@ pub(super) struct Wanted {
     pub(super) members: Members,
     pub(super) sealed_for: [u8; 32],
     pub(super) pause: Option<Pause>,
-    /// Statements, then the other events by their [`Rank`].
+    /// Statements, the [welcome](Snapshot::welcome), and then the other events by their [`Rank`].
     pub(super) events: Vec<SignedEvent>,
     positions: BTreeMap<EventId, usize>,
     /// The side parcels, by priority. They get only the parcels that `events` leave free.
@@ -96,12 +96,14 @@ pub(super) struct Wanted {
     pub(super) active_at: UnixMs,
     /// Whether this device waits to be let in, and `members` has only its [inviters](Snapshot::inviters).
     pub(super) is_waiting: bool,
+    /// Whether this device takes part in an admission: it waits by a kept invite, or has just admitted by one.
+    pub(super) is_awaited: bool,
 }
 
 impl Wanted {
     pub(super) fn new(snapshot: Snapshot, now: UnixMs) -> Self {
         let Snapshot {
-            events,
+            mut events,
             confirmed,
             messages,
             ended,
@@ -112,7 +114,17 @@ impl Wanted {
             for_own_devices,
             is_clock_doubted,
             inviters,
+            profile: _,
+            mut welcome,
         } = snapshot;
+        // A former member who waits has old events, which the inviters must not get from it.
+        events.retain(|event| inviters.is_none() && !welcome.contains(event));
+        welcome.retain(|event| packed_len(event) <= PARCEL_EVENTS_BYTES_MAX);
+        let invites = &members.invites;
+        let is_awaited = inviters.is_some() && invites.awaited.is_some()
+            || invites
+                .admitted_at
+                .is_some_and(|at| at.is_within(DAY_MS, now));
         for inviter in inviters.iter().flatten() {
             members.devices.entry(*inviter).or_default();
             members.readers.insert(*inviter);
@@ -133,7 +145,7 @@ impl Wanted {
         ranked.sort_by_key(|(rank, _)| *rank);
         let mut room = MAILBOX_BYTES_MAX;
         let others = ranked.into_iter().map(|(_, event)| event);
-        let all = members.statements.drain(..).chain(others);
+        let all = members.statements.drain(..).chain(welcome).chain(others);
         let events = Vec::from_iter(all.map_while(|event| {
             room = room.checked_sub(packed_len(&event))?;
             Some(event)
@@ -170,6 +182,7 @@ impl Wanted {
             receipts,
             active_at,
             is_waiting: inviters.is_some(),
+            is_awaited,
         }
     }
 

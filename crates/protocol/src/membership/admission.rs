@@ -7,9 +7,9 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet, VecDeque};
 
 use kukuri_domain::{
-    EventId, Now, PeerId, UnixMs, VerifiedEvent,
+    AuthorId, EventId, Now, PeerId, UnixMs, VerifiedEvent,
     limits::TOPIC_PERSONS_MAX,
-    roster::{Act, Claim, Log, SignerKey, State, Statement},
+    roster::{Act, Claim, InviteKey, Log, SignerKey, State, Statement},
     wire::GroupRefusal,
 };
 
@@ -26,7 +26,7 @@ const ENTERING_PER_MINUTE_MAX: usize = 10;
 const MINUTE_MS: u64 = 60_000;
 
 /// The time for which an invite is still accepted after its end, in seconds, because clocks differ.
-const AFTER_END_S: u64 = 10 * 60;
+pub(super) const AFTER_END_S: u64 = 10 * 60;
 
 /// Whether an invite whose statement has this `until` admits nobody at the time `at`.
 pub(super) fn has_ended(until: u64, at: UnixMs) -> bool {
@@ -45,6 +45,14 @@ pub(super) struct Admission {
 /// The times of the requests within the last minute.
 #[derive(Debug, Default)]
 struct Lately(VecDeque<u64>);
+
+impl Admission {
+    /// Counts a request to join by an invite, unless there were too many.
+    pub(super) fn may_enter(&mut self, invite: InviteKey, now: Now) -> bool {
+        let lately = self.entering.entry(invite.0).or_default();
+        lately.take(ENTERING_PER_MINUTE_MAX, now)
+    }
+}
 
 impl Lately {
     fn take(&mut self, most: usize, now: Now) -> bool {
@@ -67,6 +75,10 @@ impl Membership {
             // Refuse at once, because answers would pile up while the disk takes no writes.
             let answer = Answer::Refuse(GroupRefusal::Busy);
             return self.ledger.push_at_once(Effect::Answer { ask, answer });
+        }
+        if matches!(&question, Question::Enter(join) if self.is_in() && self.knock(ask, peer, join, now))
+        {
+            return;
         }
         let answer = match question {
             _ if !self.is_in() => Err(GroupRefusal::Unknown),
@@ -93,7 +105,7 @@ impl Membership {
         self.ledger.push(Effect::Answer { ask, answer });
     }
 
-    fn log_beyond(&self, held: &[EventId]) -> Answer {
+    pub(super) fn log_beyond(&self, held: &[EventId]) -> Answer {
         Answer::Log {
             give: self.events_without(held),
             held: self.log.iter().flat_map(|log| log.held()).collect(),
@@ -261,16 +273,14 @@ impl Membership {
         if log.contains(event.id()) && self.state.has_place(peer) {
             return Ok(());
         }
-        let is_removal = |act: &Act| matches!(act, Act::Remove(member) if member.0 == by.0);
-        if log.statements().any(|one| is_removal(one.act())) {
+        if self.is_removed(by.0) {
             return Err(GroupRefusal::Unknown);
         }
         let is_invite = |act: &Act| matches!(act, Act::Invite { key, .. } if *key == invite);
         if !log.statements().any(|one| is_invite(one.act())) {
             return Err(GroupRefusal::Unknown);
         }
-        let entering = self.admission.entering.entry(invite.0).or_default();
-        if !entering.take(ENTERING_PER_MINUTE_MAX, now) {
+        if !self.admission.may_enter(invite, now) {
             return Err(GroupRefusal::Busy);
         }
         let is_over = |_, until| from.is_some() && has_ended(until, now.unix);
@@ -322,13 +332,27 @@ impl Membership {
         if invites.is_empty() {
             return Err(GroupRefusal::Withdrawn);
         }
+        self.check_room(claim.person)
+    }
+
+    /// Whether any statement removes this member key, even one that does not count.
+    pub(super) fn is_removed(&self, key: [u8; 32]) -> bool {
+        let mut statements = self.log.iter().flat_map(Log::statements);
+        statements.any(|one| matches!(one.act(), Act::Remove(member) if member.0 == key))
+    }
+
+    /// Checks that this device may admit somebody, and that the topic has room for `person`.
+    pub(super) fn check_room(&self, person: AuthorId) -> Result<(), GroupRefusal> {
+        if self.postponed.is_due() {
+            return Err(GroupRefusal::Busy);
+        }
         let people = self
             .state
             .members
             .values()
             .flat_map(|member| &member.people);
         let people: BTreeSet<_> = people.collect();
-        if people.len() >= TOPIC_PERSONS_MAX && !people.contains(&claim.person) {
+        if people.len() >= TOPIC_PERSONS_MAX && !people.contains(&person) {
             return Err(GroupRefusal::Full);
         }
         Ok(())

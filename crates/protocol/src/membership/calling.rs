@@ -14,7 +14,7 @@ use kukuri_domain::{
 use kukuri_ports::{GroupChange, RecordKey, Records};
 use serde::{Deserialize, Serialize};
 
-use super::{Effect, Membership, admission::has_ended, records};
+use super::{Effect, KEPT_END, Membership, admission::has_ended, records};
 use crate::safeguard::Safeguard;
 
 /// The losses because of which this device calls.
@@ -201,7 +201,7 @@ impl Membership {
         joined: &Log,
         now: Now,
     ) -> bool {
-        if !self.is_calling(now) || !Safeguard::OverlookEndedInvites.is_on() {
+        if until == KEPT_END || !self.is_calling(now) || !Safeguard::OverlookEndedInvites.is_on() {
             return false;
         }
         if !Safeguard::BoundOverlookedInvites.is_on() {

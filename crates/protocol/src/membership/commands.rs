@@ -7,7 +7,7 @@ use kukuri_domain::{
     AuthorId, EventId, Now, PeerId,
     limits::{OPEN_INVITES_MAX, TICKET_PEERS_MAX},
     peer::PeerSpec,
-    roster::{Act, Log, MemberKey, Ticket},
+    roster::{Act, Appendix, Log, MemberKey, Ticket},
 };
 use kukuri_ports::GroupSecretName;
 
@@ -57,7 +57,9 @@ impl Membership {
                 statements,
                 secrets,
             } => Ok(self.take_mail(statements, secrets, now)),
-            Command::ConfirmByMail(held) => Ok(self.confirm_by_mail(&held)),
+            Command::ConfirmByMail(held) => Ok(self.confirm_by_mail(&held, now)),
+            Command::ReviewInvites(review) => Ok(self.review_invites(review, now)),
+            Command::EndKeptInvites => Ok(self.end_kept(now)),
             Command::Rotate if self.is_in() && !self.has_epochs(self.me.device, 0) => {
                 Err(Refused::NoEpochsLeft)
             }
@@ -72,7 +74,11 @@ impl Membership {
             _ if self.is_device_removed() => Err(Refused::DeviceRemoved),
             _ if !self.is_in() => Err(Refused::NotAMember),
             Command::Rotate => Err(Refused::NotAMember),
-            Command::Invite { once, until } => self.invite(once, until, now).map(Done::Invited),
+            Command::Invite { once, until } => self.invite(once, until, false, now),
+            Command::KeepInvite { until } => self.invite(true, until, true, now),
+            Command::Revoke {
+                invite: Some(id), ..
+            } if self.kept.is_revocable(id) => Ok(self.revoke_kept(Some(id), now)),
             Command::Revoke { invite, since } => self.withdraw(invite, since, now),
             Command::Remove { person, since } => self.remove(person, since, now),
             Command::ReturnAlone => self.return_alone(now),
@@ -92,31 +98,44 @@ impl Membership {
         self.done(Some(token), outcome);
     }
 
-    fn invite(&mut self, once: bool, until: u64, now: Now) -> Result<Ticket, Refused> {
+    /// Makes an invite. One that `is_kept` stays out of the log, and names only this device.
+    fn invite(&mut self, once: bool, until: u64, is_kept: bool, now: Now) -> Result<Done, Refused> {
         self.admin().ok_or_else(|| self.why_no_admin())?;
+        // A postponed `Revoke` would close the new invite too.
+        self.finish_removals(now);
         let statements = self.log.iter().flat_map(Log::statements);
         let open = statements.filter(|statement| is_open_invite(statement, &self.state, now.unix));
-        if open.count() >= OPEN_INVITES_MAX {
+        if open.count() + self.kept.count_open() >= OPEN_INVITES_MAX {
             return Err(Refused::Full);
         }
         let name = self.name().cloned().ok_or(Refused::NotAMember)?;
         let secret = self.entropy.invite();
         let key = secret.key();
-        let invite = Act::Invite { key, once, until };
-        let id = self.write_as_member(&invite, None, now)?;
-        self.await_hearing(id);
+        if is_kept {
+            self.keep_invite(&secret, until, now);
+        } else {
+            let id = self.write_as_member(&Act::Invite { key, once, until }, None, now)?;
+            self.await_hearing(id);
+            self.look_anew();
+        }
         self.ledger
             .learn(GroupSecretName::Ticket(key), secret.expose());
-        self.look_anew();
-        Ok(Ticket {
+        self.check_kept(now);
+        self.acknowledge_outdated(now);
+        let peers_max = if is_kept { 1 } else { TICKET_PEERS_MAX };
+        Ok(Done::Invited(Ticket {
             secret,
             group: self.group,
             name,
             inviter: self.me.person,
             until,
             once,
-            peers: self.whom_to_ask([], TICKET_PEERS_MAX, now),
-        })
+            peers: self.whom_to_ask([], peers_max, now),
+            appendix: Appendix {
+                maker: is_kept.then_some(self.me.device),
+                ..Appendix::default()
+            },
+        }))
     }
 
     /// Lists the peers through which a newcomer finds the topic: this device, this person's other
@@ -155,6 +174,9 @@ impl Membership {
         let parents = since.as_ref().map(std::slice::from_ref);
         let id = self.write_as_member(&Act::Revoke(invite), parents, now)?;
         self.await_hearing(id);
+        if invite.is_none() {
+            self.revoke_kept(None, now);
+        }
         self.look_anew();
         Ok(Done::Stored)
     }
@@ -171,61 +193,6 @@ impl Membership {
         } else {
             Ok(())
         }
-    }
-
-    /// The member keys to remove, and whether the owner key must sign.
-    pub(super) fn plan_removal(
-        &self,
-        person: AuthorId,
-        since: Option<EventId>,
-    ) -> Result<(Vec<MemberKey>, bool), Refused> {
-        let keys = self.keys_of(person)?;
-        self.check_there(since)?;
-        let is_admin = |key: &MemberKey| self.state.members[key].is_admin;
-        let by_owner = since.is_some() || keys.iter().any(is_admin) || self.admin().is_none();
-        if by_owner && self.owner.is_none() {
-            return Err(match self.admin() {
-                Some(_) => Refused::NotTheOwner,
-                None => self.why_no_admin(),
-            });
-        }
-        Ok((keys, by_owner))
-    }
-
-    /// Removes a person. All invites are revoked first, because an old one could bring the person
-    /// back. That includes expired ones, which a member with a wrong clock would still accept.
-    fn remove(
-        &mut self,
-        person: AuthorId,
-        since: Option<EventId>,
-        now: Now,
-    ) -> Result<Done, Refused> {
-        let (keys, by_owner) = self.plan_removal(person, since)?;
-        if self.admin().is_none() && !self.state.open_invites.is_empty() {
-            // The owner key cannot revoke invites, so its holder becomes an admin.
-            let own = self.member_key().ok_or(Refused::NotTheFirstDevice)?;
-            self.write_as_owner(&Act::Admin(own), None, now)?;
-            self.look_anew();
-        }
-        if self.admin().is_some() {
-            self.write_as_member(&Act::Revoke(None), None, now)?;
-        }
-        let parents = since.as_ref().map(std::slice::from_ref);
-        for key in keys {
-            let remove = Act::Remove(key);
-            let id = if by_owner {
-                self.write_as_owner(&remove, parents, now)?
-            } else {
-                self.write_as_member(&remove, parents, now)?
-            };
-            self.await_hearing(id);
-        }
-        self.look_anew();
-        if self.is_in() {
-            self.returning.record_removal(now);
-            self.begin_epoch(None, now);
-        }
-        Ok(Done::Stored)
     }
 
     fn name_admin(&mut self, person: AuthorId, now: Now) -> Result<Done, Refused> {
@@ -246,7 +213,7 @@ impl Membership {
     }
 
     /// Why this device cannot sign as an admin.
-    fn why_no_admin(&self) -> Refused {
+    pub(super) fn why_no_admin(&self) -> Refused {
         if self.own_places().any(|place| self.is_admin(place.member)) {
             Refused::NotTheFirstDevice
         } else {
@@ -255,7 +222,7 @@ impl Membership {
     }
 
     /// Returns the person's member keys that have not been removed, including those that have left.
-    fn keys_of(&self, person: AuthorId) -> Result<Vec<MemberKey>, Refused> {
+    pub(super) fn keys_of(&self, person: AuthorId) -> Result<Vec<MemberKey>, Refused> {
         let members = self.state.members.iter();
         let keys = members.filter(|(_, member)| member.people.contains(&person));
         let keys: Vec<MemberKey> = keys.map(|(key, _)| *key).collect();
@@ -266,7 +233,7 @@ impl Membership {
         }
     }
 
-    fn check_there(&self, statement: Option<EventId>) -> Result<(), Refused> {
+    pub(super) fn check_there(&self, statement: Option<EventId>) -> Result<(), Refused> {
         if statement.is_some_and(|id| !self.events.contains_key(&id)) {
             Err(Refused::NoSuchThing)
         } else {

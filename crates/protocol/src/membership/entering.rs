@@ -4,21 +4,21 @@
 //! the log, so a refused one never counts. Must never trust an invite: the log that a member sends
 //! must confirm the invite's topic and its inviter.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{
-    AuthorId, Now, PeerId, SignedEvent, TopicName, VerifiedEvent,
-    roster::{Act, InviteKey, Log, MemberKey, Statement, Ticket},
+    AuthorId, DeviceId, Now, PeerId, SignedEvent, TopicName, VerifiedEvent,
+    roster::{Act, InviteKey, InviteSecret, Log, MemberKey, Statement, Ticket},
     topic::GroupId,
     wire::GroupRefusal,
 };
-use kukuri_ports::{RecordKey, Records};
+use kukuri_ports::{GroupSecretName, RecordKey, Records, SecretBytes};
 use rand::Rng;
 use serde::{Deserialize, Serialize};
 
 use super::{
     Answer, CommandToken, Done, Effect, EndingInvite, Me, Membership, News, Question, Refused, Way,
-    asking::About, founding::Claimant, records, tries::Tries,
+    admission::has_ended, asking::About, founding::Claimant, invites, records, tries::Tries,
 };
 use crate::membership::Standing;
 use crate::safeguard::Safeguard;
@@ -49,6 +49,21 @@ pub(super) struct Entering {
     /// A refusal that this device got while it was a member, and the time until which it is shown.
     /// It is not stored.
     brief_refusal: Option<(Standing, u64)>,
+    /// The secret of the kept invite by which this device waits. It writes the request in the mailbox.
+    secret: Option<InviteSecret>,
+}
+
+/// The kept invite by which this device waits to be let in.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct AwaitedInvite {
+    /// Its secret.
+    pub secret: InviteSecret,
+    /// The device that admits by it, as the ticket claims.
+    pub maker: DeviceId,
+    /// This device's `Join`.
+    pub join: SignedEvent,
+    /// Whether the `Join` is dated after the invite's end.
+    pub is_late: bool,
 }
 
 /// The use of one ticket.
@@ -69,6 +84,9 @@ struct TicketClaims {
     inviter: AuthorId,
     until: u64,
     peers: Vec<PeerId>,
+    /// The device that admits, if the invite is kept.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    maker: Option<DeviceId>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -174,7 +192,13 @@ pub fn awaited_inviter(stored: &Records) -> Option<AuthorId> {
 }
 
 impl Entering {
-    pub(super) fn stored(stored: &Records, me: Me, group: GroupId) -> Self {
+    /// `tickets` are the secrets of all invites that are stored with the topic.
+    pub(super) fn stored(
+        stored: &Records,
+        tickets: &BTreeMap<InviteKey, SecretBytes>,
+        me: Me,
+        group: GroupId,
+    ) -> Self {
         let stored: Vec<Record> = records::read(stored, &JOINS).unwrap_or_default();
         let shown = if stored.last().is_some_and(|last| last.is_hidden) {
             Shown::No
@@ -194,11 +218,34 @@ impl Entering {
             shown,
             ..Wait::new(last)
         });
+        let secret =
+            waiting.and_then(|last| InviteSecret::new(*tickets.get(&last.invite)?.expose()));
         Self {
             attempts,
             wait,
             brief_refusal: None,
+            secret,
         }
+    }
+
+    /// The person who has made the awaited invite, as the ticket claims.
+    pub(super) fn inviter(&self) -> Option<AuthorId> {
+        Some(self.waiting()?.ticket.as_ref()?.inviter)
+    }
+
+    /// The device that admits by the awaited invite, if that is kept.
+    pub(super) fn maker(&self) -> Option<DeviceId> {
+        self.waiting()?.ticket.as_ref()?.maker
+    }
+
+    pub(super) fn awaited(&self) -> Option<AwaitedInvite> {
+        let attempt = self.waiting()?;
+        Some(AwaitedInvite {
+            maker: self.maker()?,
+            secret: self.secret.clone()?,
+            join: attempt.join.clone().into_signed(),
+            is_late: has_ended(attempt.ticket.as_ref()?.until, attempt.join.order().at()),
+        })
     }
 
     pub(super) fn is_waiting(&self) -> bool {
@@ -264,12 +311,12 @@ impl Membership {
             .or(is_answered.then_some(Standing::Waiting))
     }
 
-    /// The invite by which this device waits to join, if it has an end and so a rendezvous point.
+    /// The invite by which this device waits to join, if it has a rendezvous point: it has an end, and is not kept.
     pub fn awaited_invite(&self) -> Option<EndingInvite> {
         let attempt = self.entering.waiting()?;
         let key = attempt.invite;
         let until = attempt.ticket.as_ref()?.until;
-        (until != 0).then_some(EndingInvite { key, until })
+        (until != 0 && self.entering.maker().is_none()).then_some(EndingInvite { key, until })
     }
 
     /// Uses a ticket. If a new `Join` is needed, the command is done when the person has signed.
@@ -312,6 +359,7 @@ impl Membership {
                 inviter: ticket.inviter,
                 until: ticket.until,
                 peers: peers.filter(|peer| *peer != self.me.endpoint).collect(),
+                maker: ticket.appendix.maker,
             }),
             outcome: None,
         };
@@ -327,6 +375,11 @@ impl Membership {
                 self.cancel_wait();
                 self.entering.wait = Some(Wait::new(&attempt));
             }
+        }
+        if ticket.appendix.maker.is_some() {
+            let name = GroupSecretName::Ticket(attempt.invite);
+            self.ledger.learn(name, ticket.secret.expose());
+            self.entering.secret = Some(ticket.secret.clone());
         }
         self.entering.brief_refusal = None;
         let attempts = &mut self.entering.attempts;
@@ -357,6 +410,7 @@ impl Membership {
     /// Forgets all invites, because this device is a member now.
     pub(super) fn end_attempts(&mut self) {
         if !self.entering.attempts.is_empty() {
+            self.forget_awaited_secret();
             self.entering = Entering::default();
             self.ledger.delete_record(&JOINS);
             self.ledger.push(Effect::Tell(News::In));
@@ -470,8 +524,12 @@ impl Membership {
         if let Some(wait) = &mut wait {
             wait.record_answer(peer, answer.is_some());
         }
-        let may_end_wait =
+        let is_trusted =
             wait.is_some_and(|wait| wait.peers.contains(peer) && !wait.listed.contains(&peer));
+        // Of a kept invite, other members know at most the `Invite`, which they take for an expired one.
+        let is_named = |last: &Attempt| last.peers().any(|named| named == peer);
+        let may_end_wait = is_trusted
+            && (self.entering.maker().is_none() || self.entering.waiting().is_some_and(is_named));
         let (outcome, news) = match answer {
             Some(Answer::Log { give, .. }) => match self.let_in(Some(peer), invite, give, now) {
                 Ok(()) => return,
@@ -555,6 +613,10 @@ impl Membership {
         if claims.is_some_and(|claims| !is_true(claims, invite, &trial)) {
             return Err(FalseTicket);
         }
+        if invites::list_unadmitted(&trial, self.me.device).contains(&attempt.member()) {
+            // The rest of the admission may be on its way, or the invite has admitted somebody else.
+            return Ok(());
+        }
         self.begin_log(&give);
         self.hear(peer, Way::Stream, give);
         // Broadcast nothing, because the members already have these statements.
@@ -572,11 +634,18 @@ impl Membership {
 
     /// Ends the wait. The member key stays, because another member may have taken the `Join`.
     fn end_wait(&mut self, outcome: Standing) {
+        self.forget_awaited_secret();
         if self.entering.wait.take().is_some()
             && let Some(attempt) = self.entering.attempts.last_mut()
         {
             attempt.outcome = Some(outcome);
             self.store_attempts();
+        }
+    }
+
+    fn forget_awaited_secret(&mut self) {
+        if let Some(secret) = self.entering.secret.take() {
+            self.ledger.forget(GroupSecretName::Ticket(secret.key()));
         }
     }
 
@@ -593,7 +662,8 @@ impl Membership {
 
     fn knows_invite(&self, invite: InviteKey) -> bool {
         let mut statements = self.log.iter().flat_map(Log::statements);
-        statements.any(|one| matches!(one.act(), Act::Invite { key, .. } if *key == invite))
+        self.kept.contains(invite)
+            || statements.any(|one| matches!(one.act(), Act::Invite { key, .. } if *key == invite))
     }
 }
 

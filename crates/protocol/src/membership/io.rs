@@ -23,7 +23,7 @@ use kukuri_domain::{
 };
 use kukuri_ports::{GroupChange, SecretBytes};
 
-use super::{Members, OwnCall};
+use super::{Members, OwnCall, Review};
 
 /// Identifies a command of the user until its outcome is known.
 pub type CommandToken = u64;
@@ -52,6 +52,16 @@ pub enum Command {
         /// When it ends, in seconds since the Unix epoch; 0 means never.
         until: u64,
     },
+    /// Make an invite for one person that stays out of the log until this device admits somebody. Answered by
+    /// [`Done::Invited`].
+    KeepInvite {
+        /// When it ends, in seconds since the Unix epoch; 0 means never.
+        until: u64,
+    },
+    /// Admit by the kept invites, close the expired ones, and finish the postponed removals.
+    ReviewInvites(Review),
+    /// End all kept invites, because a thief may have read them or their mailbox is gone.
+    EndKeptInvites,
     /// Revoke one invite, or all.
     Revoke {
         /// The invite, or `None` for all.
@@ -415,6 +425,8 @@ pub enum News {
     Went(MemberKey, AuthorId),
     /// A person has become an admin.
     Admin(MemberKey, AuthorId),
+    /// Somebody asks to join by a kept invite, and waits for [`Command::ReviewInvites`].
+    Knocked,
     /// An invite for one person let in several. An admin removes the wrong ones.
     UsedTwice(InviteKey),
     /// This key has exceeded its quota of statements.

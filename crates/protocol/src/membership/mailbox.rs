@@ -12,7 +12,7 @@ use kukuri_domain::{
     roster::{Act, EpochSecret, Log, MemberKey, State, Statement},
 };
 
-use super::{Done, Membership, Way, crossing::Crossings};
+use super::{Done, KEPT_END, MailboxInvites, Membership, Way, crossing::Crossings};
 use crate::safeguard::Safeguard;
 
 /// The bytes with which `sealed_for` begins in a side parcel.
@@ -48,6 +48,8 @@ pub struct Members {
     pub crossed_writers: BTreeSet<DeviceId>,
     /// The parcels that tell people of their recent removal, newest first.
     pub dismissals: Vec<SideParcel>,
+    /// The kept invites of this device, and the one by which it waits.
+    pub invites: MailboxInvites,
 }
 
 /// Events for other readers than the topic's members: for a removed person, or only for the user's own devices.
@@ -99,15 +101,20 @@ pub struct PlacedDevice {
 impl Membership {
     pub(super) fn take_mail(
         &mut self,
-        statements: BTreeMap<DeviceId, Vec<VerifiedEvent>>,
+        mut statements: BTreeMap<DeviceId, Vec<VerifiedEvent>>,
         secrets: Vec<(EventId, EpochSecret)>,
         now: Now,
     ) -> Done {
-        if self.log.is_none() && !statements.is_empty() {
+        if (self.log.is_none() || self.entering.maker().is_some()) && !statements.is_empty() {
             // Ignore a refusal. It means that the parcels lack part of the admission, and the
             // device keeps waiting.
             let _ = self.take_admission(statements.values().flatten().cloned().collect(), now);
         }
+        // Only the ticket vouches for its maker, who must not be able to bring in more than this device's admission.
+        statements.retain(|writer, _| {
+            self.entering.maker() != Some(*writer)
+                || self.state.places.iter().any(|it| it.device == *writer)
+        });
         let crossed_writers = self.hear_writers(statements);
         for (epoch, secret) in secrets {
             if self.is_in() && !self.secrets.contains_key(&epoch) {
@@ -157,6 +164,17 @@ impl Membership {
     /// The log as the mailbox sees it. It may hold statements that are not stored yet.
     pub fn members(&self, now: Now) -> Members {
         let statements = Vec::from_iter(self.log.iter().flat_map(Log::statements));
+        let log = statements.iter().map(|one| one.id()).collect();
+        let invites = self.mailbox_invites();
+        if invites.awaited.is_some() && !self.is_in() {
+            // A former member's log is outdated, so nothing is sealed for the devices that it names.
+            return Members {
+                readers: [self.me.device].into(),
+                log,
+                invites,
+                ..Members::default()
+            };
+        }
         let devices = self.placed_devices();
         let mut readers = BTreeSet::from_iter(devices.keys().copied());
         readers.insert(self.me.device);
@@ -173,10 +191,19 @@ impl Membership {
             Act::Device { device, .. } => *device == self.me.device,
             _ => false,
         };
-        let joins = statements
-            .iter()
-            .filter(brings_this)
-            .filter_map(|one| self.events.get(&one.id()));
+        // A `Join` by a kept invite may have waited for days, until its `Invite` was written.
+        let admission_of = |one: &Statement| {
+            let Act::Join(join) = one.act() else {
+                return None;
+            };
+            let is_its = |act: &Act| matches!(act, Act::Invite { key, until: KEPT_END, .. } if *key == join.claim.invite);
+            statements
+                .iter()
+                .find(|it| is_its(it.act()))
+                .map(|it| it.id())
+        };
+        let joins = statements.iter().filter(brings_this);
+        let joins = joins.filter_map(|one| self.events.get(&admission_of(one).unwrap_or(one.id())));
         Members {
             devices,
             readers,
@@ -185,7 +212,7 @@ impl Membership {
                 .map(|event| event.order().at())
                 .max()
                 .unwrap_or_default(),
-            log: statements.iter().map(|one| one.id()).collect(),
+            log,
             takings: self.state.takings.clone(),
             last_takings: last_takings(&statements, &self.state.takings),
             statements: self.last_statements(&statements),
@@ -194,6 +221,7 @@ impl Membership {
             is_unanswered: self.is_unanswered(now.unix),
             crossed_writers: BTreeSet::new(),
             dismissals: self.list_dismissals(now.unix),
+            invites,
         }
     }
 

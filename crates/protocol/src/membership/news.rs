@@ -9,7 +9,7 @@ use kukuri_domain::{
     roster::{MemberKey, SignerKey, State},
 };
 
-use super::{Effect, Membership, News, leaving};
+use super::{Effect, Membership, News, invites, leaving};
 
 impl Membership {
     /// Recomputes the state after the log has grown, and reports what has changed.
@@ -20,9 +20,11 @@ impl Membership {
         let exceeding: Vec<SignerKey> = log.exceeding().iter().copied().collect();
         let before = mem::replace(&mut self.state, log.state());
         self.departed = leaving::departed(log);
+        self.unadmitted = invites::list_unadmitted(log, self.me.device);
         let is_in = self.is_in();
         let was_in = mem::replace(&mut self.was_in, is_in);
         self.closing.look_anew();
+        self.kept.look_anew();
         self.witnesses.look_anew();
         self.returning.look_anew();
 

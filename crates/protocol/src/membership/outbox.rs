@@ -153,7 +153,19 @@ impl Membership {
     }
 
     /// Records that the parcels of these devices name these statements, so the devices have stored them.
-    pub(super) fn confirm_by_mail(&mut self, held: &BTreeMap<DeviceId, BTreeSet<EventId>>) -> Done {
+    pub(super) fn confirm_by_mail(
+        &mut self,
+        held: &BTreeMap<DeviceId, BTreeSet<EventId>>,
+        now: Now,
+    ) -> Done {
+        // The maker of an awaited invite seals its parcels for this device, so the device is a member already.
+        if self
+            .entering
+            .maker()
+            .is_some_and(|it| held.contains_key(&it))
+        {
+            self.entering.served(now);
+        }
         // An owner who has returned waits for a comparison, which also brings the statements that she lacks.
         if self.comeback.is_some() {
             return Done::Stored;

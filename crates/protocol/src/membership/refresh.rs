@@ -31,6 +31,8 @@ pub(super) struct Refresh {
     sources: BTreeSet<PeerId>,
     /// The devices that are asked and have not answered yet.
     pending: Tries,
+    /// Whether one of `sources` has given its log.
+    is_answered: bool,
     deadline_ms: u64,
 }
 
@@ -68,6 +70,7 @@ impl Membership {
             command,
             sources,
             pending,
+            is_answered: false,
             deadline_ms: now.mono_ms + WAIT_MS_MAX,
         });
     }
@@ -76,6 +79,7 @@ impl Membership {
     pub(super) fn refreshed_by(&mut self, peer: PeerId, now: Now) {
         for refresh in &mut self.refreshes {
             if refresh.sources.contains(&peer) {
+                refresh.is_answered = true;
                 refresh.pending.retain(|other| *other != peer);
                 refresh.deadline_ms = refresh.deadline_ms.min(now.mono_ms + STRAGGLERS_MS);
             }
@@ -86,7 +90,16 @@ impl Membership {
     pub(super) fn poll_refreshes(&mut self, now: Now) -> Option<u64> {
         for mut refresh in mem::take(&mut self.refreshes) {
             if refresh.pending.next_ms().is_none() || refresh.deadline_ms <= now.mono_ms {
-                self.execute(refresh.token, refresh.command, now);
+                match refresh.command {
+                    Command::Remove {
+                        person,
+                        since: None,
+                    } if !refresh.is_answered && self.is_in() => {
+                        let outcome = self.remove_unanswered(person, now);
+                        self.done(Some(refresh.token), outcome);
+                    }
+                    command => self.execute(refresh.token, command, now),
+                }
                 continue;
             }
             let pending = &mut refresh.pending;

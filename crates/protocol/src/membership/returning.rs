@@ -129,6 +129,7 @@ impl Membership {
         if persons.is_empty() || !self.is_in() {
             return;
         }
+        self.finish_removals(now);
         self.returning.has_compared = true;
         self.entering.trust_log();
         self.entering.served(now);

@@ -559,6 +559,14 @@ fn open_invites(open: &OpenInvites, topic: &str) -> String {
             people = names.join(&say!(" or ", " さんか "))
         )
     };
+    if open.count == 0 {
+        return say!(
+            "the thief may have read invites that another device keeps. {step}: kukuri topic invites revoke {topic} all",
+            "ほかのデバイスが持っている招待を、盗んだ人が読んだかもしれません。{step}: kukuri topic invites revoke {topic} all",
+            step = step,
+            topic = topic
+        );
+    }
     say!(
         "the thief may have read invites that are not revoked ({count}). {step}: kukuri topic invites revoke {topic} all",
         "盗んだ人が読んだかもしれない招待が {count} 件、まだ取り消されていません。{step}: kukuri topic invites revoke {topic} all",

@@ -17,7 +17,7 @@ use kukuri_application::{
         TopicView, UnfitRelay,
     },
 };
-use kukuri_domain::{UnixMs, limits::PARCEL_EVENTS_BYTES_MAX, mailbox::RelayUrl};
+use kukuri_domain::{TopicName, UnixMs, limits::PARCEL_EVENTS_BYTES_MAX, mailbox::RelayUrl};
 use kukuri_node::{client::mailbox::in_use, size::limit_text};
 
 use super::{
@@ -27,7 +27,7 @@ use super::{
 };
 use crate::{
     language::{chosen, say},
-    quoting::{column, literal, name_or_id},
+    quoting::{argument, column, literal, name_or_id},
     text,
 };
 
@@ -121,6 +121,15 @@ pub fn suggestion(suggested: &[RelayUrl]) -> String {
          これらは第三者が運営する Nostr のサーバーです。公開サーバーでの動作はまだ確認されていません。",
         servers = hosts(suggested),
         warning = warning()
+    )
+}
+
+/// What `topic create` says if no server has passed the trial.
+pub fn stays_off(topic: &TopicName) -> String {
+    say!(
+        "the topic is made, but its mailbox is off. To try again: kukuri topic mailbox {topic} --on",
+        "トピックは作成しましたが、メールボックスはオフのままです。もう一度試すには: kukuri topic mailbox {topic} --on",
+        topic = argument(topic)
     )
 }
 
@@ -278,10 +287,11 @@ pub fn erased(relays: &[RelayUrl]) -> String {
 }
 
 /// Returns the notices that accompany a conversation: an open proposal, a pause, the [`warnings`],
-/// and how a new direct message opens.
+/// how a new direct message opens, and those about [joining](super::joining).
 pub fn notices(topic: &TopicView) -> Vec<String> {
+    let joining = super::joining::notices(topic);
     let Some(mailbox) = &topic.mailbox else {
-        return Vec::new();
+        return joining;
     };
     let proposal = mailbox.proposal.iter().map(|open| question(topic, open));
     let pause = describe_pause(mailbox);
@@ -290,6 +300,7 @@ pub fn notices(topic: &TopicView) -> Vec<String> {
         .chain(pause)
         .chain(warnings)
         .chain(opens_by_mailbox(topic))
+        .chain(joining)
         .collect()
 }
 
@@ -411,15 +422,15 @@ pub fn status(topics: &[TopicView], now: UnixMs) -> Vec<String> {
         });
     }
     for topic in topics {
-        let Some(mailbox) = &topic.mailbox else {
-            continue;
-        };
         let name = column(&topic.name, topic.id);
-        let proposal = mailbox.proposal.iter().map(|open| question(topic, open));
-        let of_topic = list_shortfalls(mailbox)
-            .into_iter()
-            .chain(warnings(&name_or_id(topic), mailbox))
-            .chain(proposal);
+        let of_mailbox = topic.mailbox.iter().flat_map(|mailbox| {
+            let proposal = mailbox.proposal.iter().map(|open| question(topic, open));
+            list_shortfalls(mailbox)
+                .into_iter()
+                .chain(warnings(&name_or_id(topic), mailbox))
+                .chain(proposal)
+        });
+        let of_topic = of_mailbox.chain(super::joining::notices(topic));
         lines.extend(of_topic.map(|line| format!("{}: {line}", text::with_sign(&name))));
     }
     lines

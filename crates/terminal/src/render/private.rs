@@ -70,7 +70,13 @@ pub fn ticket_intro(ticket: &TicketView, now: UnixMs) -> String {
         words = super::safety_words(&ticket.words)
     );
     let mut intro = format!("{whom} {end}\n{words}");
-    if !ticket.has_meeting_place {
+    if ticket.is_kept {
+        intro.push('\n');
+        intro.push_str(&say!(
+            "You need not be online together. This device lets them in when it runs after they have accepted.",
+            "同時にオンラインになる必要はありません。相手が招待を受けたあと、このデバイスで kukuri を起動すると参加できます。"
+        ));
+    } else if !ticket.has_meeting_place {
         intro.push('\n');
         intro.push_str(&say!(
             "Only the devices that the invite names can let them in: this one, and members who are connected now.\n\
@@ -109,12 +115,12 @@ pub fn ticket(ticket: &TicketPreview, now: UnixMs) -> String {
          it says that it is from {by}\n\
          {end}\n\
          safety words: {words}\n\
-         Ask the person who invites you for the words. If their words differ, do not join.",
+         To be sure that nobody has replaced the invite, compare these words with the person who sent it.",
         "非公開トピック #{topic} の招待\n\
          招待に書かれた差出人: {by}\n\
          {end}\n\
          照合ワード: {words}\n\
-         招待した人に照合ワードを尋ねてください。違っていたら参加しないでください。",
+         招待がすり替えられていないことを確かめるには、送った人とこの言葉を照らし合わせてください。",
         topic = with_title(
             ticket.spelling.as_deref().unwrap_or(ticket.topic.as_str()),
             ticket.title.as_deref()
@@ -535,6 +541,9 @@ mod tests {
     #[test]
     fn an_invite_without_a_name_says_what_its_key_is() {
         let preview = TicketPreview {
+            relays: Vec::new(),
+            is_kept: false,
+            is_cut: false,
             topic: "family".parse().expect("a name"),
             spelling: None,
             title: Some("The Satos".to_owned()),
@@ -589,6 +598,7 @@ mod tests {
     #[test]
     fn a_closed_invite_shows_its_label_as_text_and_who_used_it() {
         let invite = InviteView {
+            is_kept: false,
             id: INVITE,
             by: AuthorId([1; 32]).into(),
             at: UnixMs(0),

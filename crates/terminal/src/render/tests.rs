@@ -435,6 +435,8 @@ pub(crate) fn topic() -> TopicView {
         epoch: Epoch(0),
         has_shared_secret: false,
         standing: None,
+        joining: None,
+        invite_news: None,
         talk: None,
         founder: None,
         replaced: None,

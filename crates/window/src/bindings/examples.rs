@@ -449,6 +449,22 @@ fn topic(state: Option<ConnectionState>) -> TopicView {
     TopicView {
         name: "lobby".parse().expect("a name"),
         id: TopicId([3; 32]),
+        joining: (!is_known).then(|| {
+            Box::new(kukuri_application::views::JoiningView {
+                inviter: author(None),
+                is_kept: true,
+                is_in_mailbox: true,
+                is_no_longer_valid: false,
+            })
+        }),
+        invite_news: (!is_known).then(|| {
+            Box::new(kukuri_application::views::InviteNewsView {
+                admitted: vec![author(None)],
+                is_in_mailbox: true,
+                outdated: vec![EventId([4; 32])],
+                shut_out: vec![author(None)],
+            })
+        }),
         visibility: if is_known {
             Visibility::Public
         } else {
@@ -718,6 +734,9 @@ fn claims() -> TicketPreview {
         once: true,
         expires_at: Some(AT),
         words: "one two".to_owned(),
+        relays: vec!["wss://one.example".parse().expect("a URL")],
+        is_kept: true,
+        is_cut: true,
         replaces: Some(kukuri_application::views::RecreatedTopic {
             topic: "lobby".parse().expect("a name"),
             topic_id: TopicId([3; 32]),
@@ -737,6 +756,7 @@ fn invites() -> Vec<InviteView> {
         label: once.then(|| "for Oma".to_owned()),
         words: (!once).then(|| "heron weir lamp plum kite".to_owned()),
         is_closed: once,
+        is_kept: once,
     };
     vec![invite(true), invite(false)]
 }
@@ -749,6 +769,7 @@ fn ticket() -> TicketView {
         expires_at: Some(AT),
         words: "one two".to_owned(),
         has_meeting_place: true,
+        is_kept: true,
     }
 }
 

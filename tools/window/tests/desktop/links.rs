@@ -28,6 +28,7 @@ fn link_to(topic: &str) -> anyhow::Result<String> {
         until: 0,
         once: true,
         peers: Vec::new(),
+        appendix: Default::default(),
     };
     Ok(format!("kukuri:{}", *ticket.encode(false)?))
 }

@@ -27,6 +27,9 @@ problems! {
         NotLetInYet => Refused,
             "no member has let you in yet; keep kukuri running until one does",
             "まだどのメンバーからも参加を認められていません。認められるまで kukuri を動かしておいてください";
+        OnlyTextsWait { lines: usize } => Refused,
+            "until you have been let in, you can write {lines} messages, without files, replies or quotes",
+            "参加が認められるまでに書けるのは、メッセージ {lines} 件までです。ファイル、返信、引用は送れません";
         StillAMember { topic: TopicName } => Refused,
             "you have not left #{topic}, so nothing was erased",
             "#{topic} から退出していないため、何も消去しませんでした";

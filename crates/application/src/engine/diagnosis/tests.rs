@@ -20,6 +20,8 @@ pub(crate) fn alone() -> ExplainView {
         visibility: keys.visibility,
         epoch: keys.epoch,
         has_shared_secret: false,
+        joining: None,
+        invite_news: None,
         standing: None,
         talk: None,
         founder: None,

@@ -7,7 +7,7 @@ use kukuri_domain::{
     AuthorId, EventId, SignedEvent, TopicId, TopicKeys, UnixMs,
     event::Meaning,
     limits::{EVENT_FUTURE_MS_MAX, INVITATION_MS},
-    roster::{Appendix, Ticket},
+    roster::Ticket,
     topic::Visibility,
 };
 use kukuri_protocol::json::record_key;
@@ -133,7 +133,7 @@ impl LocalEntries {
             group: EventId(ticket.group.0),
             invite: Some(ticket.secret.key()),
             name: ticket.name,
-            title: Appendix::parse(&text).title.filter(|_| invited.is_none()),
+            title: ticket.appendix.title.filter(|_| invited.is_none()),
             at: now,
             until,
             is_known: false,
@@ -265,6 +265,7 @@ mod tests {
             inviter,
             until: ENDS.secs(),
             once: true,
+            appendix: Default::default(),
             peers: vec![PeerSpec {
                 peer: PeerId([7; 32]),
                 addresses: Vec::new(),

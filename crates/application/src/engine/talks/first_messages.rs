@@ -27,7 +27,7 @@ use crate::{
 /// store. Two kinds of entry have the talk in their key too: those of the user, whose messages come from their other
 /// devices, and those of a talk that the user had accepted before its sender began another.
 const RECEIVED: RecordKey<ReceivedMessages> = record_key(PREFIX);
-pub(super) const PREFIX: &str = "first-message/";
+pub(crate) const PREFIX: &str = "first-message/";
 
 /// The most first messages of one person in a talk.
 pub(crate) const MESSAGES_MAX: usize = 20;

@@ -13,7 +13,11 @@ use kukuri_protocol::membership::{Command, Done, Refused};
 use serde::{Deserialize, Serialize};
 
 use super::{Devices, PrivateTopic, entries::Entries, json, places::try_command, write};
-use crate::{Failure, engine::EntryWrite};
+use crate::{
+    Failure,
+    engine::EntryWrite,
+    use_cases::mailbox::record::{CHOICES, Choices, SharedAnswers},
+};
 
 /// Key prefix of a sealed member key. Its public key follows.
 pub(super) const MEMBER: &str = "member/";
@@ -30,6 +34,9 @@ pub(super) struct SealedKey {
     /// The topic of the key. Older versions omit it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) topic: Option<TopicId>,
+    /// The user's answers about mailboxes, sealed like the key. Only the entry that makes a device full has them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    mailboxes: Option<String>,
 }
 
 impl Devices {
@@ -58,6 +65,9 @@ impl Devices {
         } else if let Some(key) = entries.common_keys.get(&me) {
             let text = self.ports.device.open(&key.sealed, key.by).await;
             let opened = text.and_then(|text| MemberSecret::from_text(&text));
+            if opened.as_ref().is_some_and(|it| it.key() == common) {
+                self.take_answers(key).await?;
+            }
             self.take(shared, opened, common).await
         } else {
             Ok(())
@@ -71,8 +81,31 @@ impl Devices {
         device: DeviceId,
     ) -> Result<EntryWrite, Failure> {
         let key = common_key(shared).await?;
-        let sealed = self.seal(shared, &key, AuthorId(device.0));
-        write(&format!("{KEY}{device}"), Some(sealed.await?))
+        let reader = AuthorId(device.0);
+        let choices = self.ports.book.record(CHOICES).await?.unwrap_or_default();
+        let answers = self
+            .ports
+            .device
+            .seal(&json(&choices.list_answers())?, reader)
+            .await;
+        let entry = SealedKey {
+            mailboxes: Some(answers.map_err(Failure::unexpected)?),
+            ..self.seal(shared, &key, reader).await?
+        };
+        write(&format!("{KEY}{device}"), Some(json(&entry)?))
+    }
+
+    /// Keeps the answers about mailboxes that came with the common key. Damaged ones count as none.
+    async fn take_answers(&self, key: &SealedKey) -> Result<(), Failure> {
+        if let Some(sealed) = &key.mailboxes
+            && let Some(text) = self.ports.device.open(sealed, key.by).await
+            && let Ok(answers) = serde_json::from_str::<SharedAnswers>(&text)
+            && !answers.is_empty()
+        {
+            let keep = |choices: &mut Choices| choices.keep_answers(&answers);
+            self.ports.book.update_record(CHOICES, keep).await?;
+        }
+        Ok(())
     }
 
     /// Builds the entries for this device's valid member keys of `topic` that no device has published yet.
@@ -97,23 +130,27 @@ impl Devices {
         };
         for key in held.iter().filter(|key| is_new(&key.key())) {
             let sealed = self.seal(topic, key, AuthorId(common.0)).await?;
-            writes.push(write(&format!("{MEMBER}{}", key.key()), Some(sealed))?);
+            writes.push(write(
+                &format!("{MEMBER}{}", key.key()),
+                Some(json(&sealed)?),
+            )?);
         }
         Ok(writes)
     }
 
-    /// Encrypts a member key of `topic` for the key `reader`, and returns the value of its entry.
+    /// Encrypts a member key of `topic` for the key `reader`.
     async fn seal(
         &self,
         topic: &PrivateTopic,
         key: &MemberSecret,
         reader: AuthorId,
-    ) -> Result<String, Failure> {
+    ) -> Result<SealedKey, Failure> {
         let sealed = self.ports.device.seal(&key.to_text(), reader).await;
-        json(&SealedKey {
+        Ok(SealedKey {
             by: self.ports.device.author(),
             sealed: sealed.map_err(Failure::unexpected)?,
             topic: Some(topic.id()),
+            mailboxes: None,
         })
     }
 

@@ -309,11 +309,15 @@ impl Driver {
                 self.writes
                     .spawn(jobs.clone().forget_cleared(topic, url).in_current_span());
             }
-            Effect::Read(topic) => {
+            Effect::Read { topic, is_in } => {
                 let jobs = jobs.clone();
                 let now = jobs.ports.clock.now().unix;
-                let recording =
-                    async move { jobs.update_warnings(topic, |it| it.record_read(now)).await };
+                let recording = async move {
+                    jobs.update_warnings(topic, |it| it.record_read(now)).await;
+                    if is_in {
+                        jobs.engine.post_unsent_or_log(Some(topic)).await;
+                    }
+                };
                 self.writes.spawn(recording.in_current_span());
             }
             // These events have reached the mailbox or are no longer known to be there, so their delivery icons (dots)

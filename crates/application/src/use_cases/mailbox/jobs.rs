@@ -4,7 +4,7 @@
 //! A *parcel* is an encrypted Nostr event in which a device leaves its events at a relay for members who are offline.
 //! The `driver` runs each job as a task. Three jobs receive parcels: `open` decrypts them, `merge` stores their
 //! membership statements, and `take` stores their events. The fourth, `load`, reads this device's own events for
-//! sending.
+//! sending. `admissions` has the fifth.
 //!
 //! A load must never read the list of members before the events. Otherwise a post that was written after a removal
 //! could be encrypted for the removed member. See [`Snapshot`].
@@ -76,6 +76,10 @@ impl Jobs {
             Job::Load(in_parcels) => {
                 let loaded = self.load(topic, in_parcels).await;
                 loaded.map(|(snapshot, lost)| (TopicInput::Loaded(Box::new(snapshot)), Some(lost)))
+            }
+            Job::Review(findings) => {
+                let reviewed = self.review(topic, findings).await;
+                reviewed.map(|()| (TopicInput::Merged, None))
             }
             Job::Take(mail) => self.take(topic, mail).await.map(|outcome| (outcome, None)),
         };
@@ -220,6 +224,7 @@ impl Jobs {
             .newest_received(topic, PARCEL_RECEIPTS_MAX as u32)
             .await?;
         let newest = store.newest(topic, 1, None).await?.pop();
+        let mut welcome = self.load_welcome(topic).await?;
 
         // Read the members only now, after the events (see the top of this file). `take_statements` returns them, and
         // changes nothing when it is given no statements.
@@ -233,14 +238,13 @@ impl Jobs {
         // `is_warning` selects, is a request for a new member key: it helps to shut the stolen device out.
         if has_lost_device {
             events.retain(is_warning);
+            welcome.clear();
         }
         notices.append(&mut events);
-        let inviters = if members.log.is_empty() {
-            self.talks.list_inviters(topic).await?
-        } else {
-            None
-        };
         let snapshot = Snapshot {
+            inviters: self.list_inviters(topic, &members).await?,
+            profile: self.sign_profile(topic, &members).await?,
+            welcome,
             events: notices,
             confirmed,
             messages,
@@ -251,7 +255,6 @@ impl Jobs {
             has_lost_device,
             for_own_devices,
             is_clock_doubted,
-            inviters,
         };
         Ok((snapshot, lost))
     }

@@ -7,13 +7,15 @@
 use kukuri_domain::{
     SignedEvent,
     mailbox::{Envelope, ParcelKey, ParcelLabel, Slot},
+    roster::RequestSecret,
 };
 use kukuri_protocol::mailbox::{Parcel, UnsealedParcel};
 use rand::seq::SliceRandom as _;
 
 use crate::ports::Identity;
 
-/// Encrypts a parcel under a new key, and signs it as `writer`. Returns `None` if encrypting or signing fails.
+/// Encrypts a parcel under a new key, and signs it as `writer`, or as its invite if it is a request. Returns `None` if
+/// encrypting or signing fails.
 pub(super) async fn seal_parcel(
     writer: &dyn Identity,
     unsealed: &UnsealedParcel,
@@ -22,20 +24,33 @@ pub(super) async fn seal_parcel(
     let key = ParcelKey::from_bytes(rand::random());
     let mut slots = Vec::new();
     for reader in &unsealed.readers {
-        let sealed = writer.seal(&key.to_hex(), *reader).await;
-        slots.push(Slot::from_nip44(&sealed.inspect_err(warn).ok()?)?);
+        let sealed = match &unsealed.invite {
+            Some(invite) => invite.seal(&key.to_hex(), *reader, rand::random())?,
+            None => writer
+                .seal(&key.to_hex(), *reader)
+                .await
+                .inspect_err(warn)
+                .ok()?,
+        };
+        slots.push(Slot::from_nip44(&sealed)?);
     }
     // Shuffle the slots, so that their order does not reveal whose they are.
     slots.shuffle(&mut rand::rng());
     let envelope = Envelope::seal(
         &unsealed.contents,
-        writer.author(),
+        unsealed
+            .invite
+            .as_ref()
+            .map_or(writer.author(), RequestSecret::key),
         &key,
         rand::random(),
         slots,
     )?;
-    let signed = writer.sign(envelope.draft(unsealed.label)).await;
-    signed.inspect_err(warn).ok()
+    let draft = envelope.draft(unsealed.label);
+    match &unsealed.invite {
+        Some(invite) => Some(invite.sign(draft).ok()?.into_signed()),
+        None => writer.sign(draft).await.inspect_err(warn).ok(),
+    }
 }
 
 /// Checks a parcel's signature, and decrypts it if one of its slots is for `reader`.

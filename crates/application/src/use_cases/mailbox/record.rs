@@ -5,11 +5,13 @@
 //! private topics that its two people share. `mailbox` reads and changes this record. It is a module of its own because
 //! `recovery` and `browsers` need it too.
 //!
-//! Only the user of this device changes its lists. They are not synced between a person's devices, because a stolen
-//! device could then change them. Must never let a proposal take a relay away. Otherwise a thief could use a stolen
+//! Only the user of this device changes its lists. A full device gets them once, at its `pairing`. They are not synced
+//! after that, because a stolen device could then change them.
+//! Must never let a proposal take a relay away. Otherwise a thief could use a stolen
 //! device to lead the members away from the relays at which they would learn that this device was removed.
 
 mod changes;
+mod pairing;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -29,6 +31,7 @@ use crate::{
 };
 
 pub use changes::MailboxChanges;
+pub(crate) use pairing::SharedAnswers;
 
 /// The record of the relays that the user has chosen for each topic.
 pub(crate) const CHOICES: RecordKey<Choices> = record_key("mailbox/choices");
@@ -43,6 +46,9 @@ pub(crate) const OUTCOMES: RecordKey<BTreeMap<RelayUrl, Outcome>> =
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Choices {
     topics: Vec<TopicChoice>,
+    /// The answers that came with this device's pairing, for the topics that it has not joined yet.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    paired: BTreeMap<TopicId, pairing::Answers>,
 }
 
 /// The choices for one topic.
@@ -64,10 +70,13 @@ pub(crate) struct TopicChoice {
     /// erases the topic.
     #[serde(default)]
     left: BTreeSet<RelayUrl>,
+    /// The relays that the invite to this topic named. They stand in for a proposal until the members' one is here.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    invited: Option<Proposal>,
 }
 
-/// The relays that a member proposes for a topic, read from an entry in that topic's key-value store.
-#[derive(Debug)]
+/// The relays that a member proposes for a topic, by an entry in that topic's key-value store or by an invite.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Proposal {
     pub(crate) by: AuthorId,
     pub(crate) relays: Vec<RelayUrl>,
@@ -107,6 +116,16 @@ impl Choices {
     pub(crate) fn has_answered(&self, topic: TopicId, relay: &RelayUrl) -> bool {
         let choice = self.get(topic);
         choice.is_some_and(|it| it.relays().contains(relay) || it.declined.contains(relay))
+    }
+
+    /// The relays that the invite to a topic has proposed.
+    pub(crate) fn find_invited(&self, topic: TopicId) -> Option<Proposal> {
+        self.get(topic)?.invited.clone()
+    }
+
+    /// Records the relays that an invite names. That accepts none of them.
+    pub(crate) fn record_invited(&mut self, group: GroupId, proposal: Proposal) {
+        self.entry(group).invited = Some(proposal);
     }
 
     /// Adds relays that the user has chosen or accepted.
@@ -211,6 +230,7 @@ impl Choices {
                 group: new.0,
                 clearing: BTreeSet::new(),
                 left: BTreeSet::new(),
+                invited: None,
                 ..old.clone()
             });
         }

@@ -14,8 +14,8 @@ use std::{collections::BTreeSet, time::Duration};
 use futures_util::future::try_join_all;
 use kukuri_domain::{
     TopicId, TopicName, TopicRef,
-    limits::PROPOSED_RELAYS_MAX,
-    mailbox::RelayUrl,
+    limits::{MAILBOX_DEVICES_MAX, MAILBOX_STATEMENT_BYTES_MAX, PROPOSED_RELAYS_MAX},
+    mailbox::{RelayUrl, packed_len},
     topic::{GroupId, Visibility},
 };
 use kukuri_protocol::{membership::Refused, safeguard::Safeguard};
@@ -27,10 +27,17 @@ use crate::{
     engine::{GroupError, TopicHandle, talks::all_talks},
     use_cases::{
         context::{Local, Running, Stored},
-        mailbox::record::{Choices, find_proposal},
+        mailbox::record::{CHOICES, Choices, Proposal, find_proposal},
     },
     views::{BrowserId, Changed, MailboxView, NodeEvent, Standing, SwitchedOnView, UnfitRelay},
 };
+
+/// How long an invite waits for the mailbox to be read.
+const READ_BEFORE_INVITE: Duration = Duration::from_secs(5);
+
+/// The size of a log from which invites are no longer kept. A newcomer needs the whole log from the mailbox, with her
+/// admission.
+const KEPT_LOG_BYTES_MAX: usize = MAILBOX_STATEMENT_BYTES_MAX - 8 * 1024;
 
 /// A topic that can have a mailbox.
 struct Target {
@@ -200,7 +207,8 @@ impl Running {
         let seen = parse_relays(seen)?;
         let Target { topic, group, .. } = self.resolve_mailbox(topic).await?;
         let id = group.local_id();
-        let Some(proposal) = self.stored.find_members_proposal(id).await? else {
+        let choices = self.stored.load_choices().await?;
+        let Some(proposal) = self.stored.find_proposal_to_answer(&choices, id).await? else {
             return Err(MailboxProblem::NoMailboxProposal {
                 topic: topic.name(),
             }
@@ -263,6 +271,7 @@ impl Running {
             .into());
         }
         let proposal = find_proposal(self.stored.store.as_ref(), id, self.stored.now()).await?;
+        let proposal = proposal.or_else(|| choices.find_invited(id));
         let drop = |choices: &mut Choices| {
             if typed.is_empty() {
                 choices.switch_off(group);
@@ -301,6 +310,57 @@ impl Running {
             let rest = patience.saturating_sub(began.elapsed());
             mailboxes.flush(topic, rest).await;
         }
+    }
+
+    /// Returns the relays that an invite to a topic names, and whether the mailbox can carry an admission.
+    ///
+    /// It first reads the mailbox if that is still to be done, so that the invite does not end at an old removal.
+    pub(crate) async fn plan_invite(
+        &self,
+        topic: &TopicHandle,
+    ) -> Result<(Vec<RelayUrl>, bool), Failure> {
+        let id = topic.keys().id;
+        let mut relays = Vec::from_iter(self.stored.load_choices().await?.relays_of(id));
+        let Some(mailboxes) = self
+            .stored
+            .mailboxes
+            .as_ref()
+            .filter(|_| !relays.is_empty())
+        else {
+            return Ok((Vec::new(), false));
+        };
+        if mailboxes
+            .status(id)
+            .await
+            .is_none_or(|it| it.read.is_empty())
+        {
+            mailboxes.flush(Some(id), READ_BEFORE_INVITE).await;
+        }
+        let status = mailboxes.status(id).await.unwrap_or_default();
+        let proposal = find_proposal(self.stored.store.as_ref(), id, self.stored.now()).await?;
+        let proposed = proposal.map(|it| it.relays).unwrap_or_default();
+        relays.sort_by_key(|it| (!proposed.contains(it), !status.read.contains(it)));
+        relays.truncate(PROPOSED_RELAYS_MAX);
+        let log = self.stored.book.group(id).await?.map(|it| it.statements);
+        let log_bytes: usize = log.iter().flatten().map(packed_len).sum();
+        let devices = topic.group().map_or(0, |it| it.endpoints().len());
+        let can_admit = status.evidence.pause.is_none()
+            && devices < MAILBOX_DEVICES_MAX
+            && log_bytes < KEPT_LOG_BYTES_MAX;
+        Ok((relays, can_admit))
+    }
+
+    /// Records the relays that an accepted invite names, so that the user can accept them while this device waits.
+    pub(crate) async fn record_invited_relays(
+        &self,
+        group: GroupId,
+        proposal: Proposal,
+    ) -> Result<(), Failure> {
+        if !proposal.relays.is_empty() {
+            let record = |choices: &mut Choices| choices.record_invited(group, proposal);
+            self.stored.book.update_record(CHOICES, record).await?;
+        }
+        Ok(())
     }
 
     /// Proposes to the other members the relays that were just added, followed by as many other used ones as fit.

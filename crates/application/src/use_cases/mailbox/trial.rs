@@ -57,6 +57,7 @@ impl Mailboxes {
                     ..Contents::default()
                 },
                 readers: vec![key.author(); MAILBOX_DEVICES_MAX],
+                invite: None,
             };
             seal_parcel(key.as_ref(), &parcel)
                 .await

@@ -176,20 +176,33 @@ impl Stored {
         choices: &Choices,
         topic: TopicId,
     ) -> Result<MailboxView, Failure> {
-        let mut view = MailboxView::default();
-        let proposal = find_proposal(self.store.as_ref(), topic, self.now()).await?;
-        let Some(Proposal { by, mut relays }) = proposal else {
-            return Ok(view);
+        let mut view = MailboxView {
+            is_off: choices.is_off(topic),
+            ..MailboxView::default()
         };
         let used = choices.relays_of(topic);
-        let is_open = relays
-            .iter()
-            .any(|relay| !choices.has_answered(topic, relay));
-        let is_declined = relays.iter().all(|relay| !used.contains(relay));
+        let is_open = |it: &Proposal| {
+            it.relays
+                .iter()
+                .any(|relay| !choices.has_answered(topic, relay))
+        };
+        let is_shown =
+            |it: &Proposal| is_open(it) || it.relays.iter().all(|relay| !used.contains(relay));
+        let entry = find_proposal(self.store.as_ref(), topic, self.now()).await?;
         // Whether the proposal's author is still a member is checked last, because that reads the membership log.
-        if !(is_open || is_declined) || self.find_members_proposal(topic).await?.is_none() {
+        if !entry
+            .iter()
+            .chain(&choices.find_invited(topic))
+            .any(is_shown)
+        {
             return Ok(view);
         }
+        let proposal = self.find_proposal_to_answer(choices, topic).await?;
+        let Some(proposal) = proposal.filter(is_shown) else {
+            return Ok(view);
+        };
+        let is_open = is_open(&proposal);
+        let Proposal { by, mut relays } = proposal;
         let by = self.get_profile(by).await?.author;
         if is_open {
             relays.retain(|relay| !choices.has_answered(topic, relay));
@@ -198,6 +211,16 @@ impl Stored {
             view.declined = Some(MailboxProposal { by, relays });
         }
         Ok(view)
+    }
+
+    /// Returns the members' proposal, or else that of the invite by which this device came.
+    pub(super) async fn find_proposal_to_answer(
+        &self,
+        choices: &Choices,
+        topic: TopicId,
+    ) -> Result<Option<Proposal>, Failure> {
+        let proposal = self.find_members_proposal(topic).await?;
+        Ok(proposal.or_else(|| choices.find_invited(topic)))
     }
 
     /// Returns the topic's proposal of relays, if both its author and the user are still members.

@@ -5,7 +5,7 @@
 //! put a ticket or a key into a log message or an error.
 
 use kukuri_domain::{
-    TopicName, TopicRef, UnixMs,
+    EventId, TopicName, TopicRef, UnixMs,
     roster::{Act, Statement, Ticket},
 };
 use kukuri_protocol::{
@@ -29,6 +29,7 @@ use crate::{
         account::preferences::InviteLabel,
         context::{Local, Running, apart, safety_words},
         lookup::{people::NameCache, rosters::group_of},
+        mailbox::record::Proposal,
     },
     views::{AuthorView, InviteView, TicketView, TopicView},
 };
@@ -98,7 +99,13 @@ impl Running {
         self.refuse_moved_from(ticket.group.local_id()).await?;
         let naming = naming(&ticket.name, local_name.clone())?;
         let engine = self.engine.clone();
+        let group = ticket.group;
+        let proposal = Proposal {
+            by: ticket.inviter,
+            relays: ticket.appendix.relays.clone(),
+        };
         let topic = apart(async move { Ok(engine.accept_as(ticket, naming).await?) }).await?;
+        self.record_invited_relays(group, proposal).await?;
         // Somebody who was removed and is invited again still has the topic under its old name, so rename it.
         if let Some(name) = local_name.filter(|name| *name != topic.name()) {
             self.devices.rename(&topic, name).await?;
@@ -107,6 +114,9 @@ impl Running {
     }
 
     /// Makes an invite, and returns its ticket. With `once`, only one person can join by it.
+    ///
+    /// An invite for one person is *kept* if the mailbox can carry the admission: it stays out of the log, and only this
+    /// device admits by it. Any other goes into the log, so that every member can admit by it.
     pub(crate) async fn create_invite(
         &self,
         topic: &TopicRef,
@@ -123,22 +133,31 @@ impl Running {
         }
         // The statement states its end in seconds, where 0 means never.
         let until = expires_at.map_or(0, UnixMs::secs);
-        let Done::Invited(mut ticket) = group.command(Command::Invite { once, until }).await?
-        else {
+        let (relays, can_admit) = self.plan_invite(&topic).await?;
+        let is_kept = once && can_admit;
+        let command = if is_kept {
+            Command::KeepInvite { until }
+        } else {
+            Command::Invite { once, until }
+        };
+        let Done::Invited(mut ticket) = group.command(command).await? else {
             return Err(Failure::unexpected("no ticket was made"));
         };
+        ticket.appendix.relays = relays;
         let is_on_loopback = self.is_on_loopback().await;
         add_addresses(self.network.as_ref(), &mut ticket.peers, is_on_loopback).await;
         let id = ticket.group;
         let invite = ticket.secret.key();
         let words = safety_words::derive(id, invite).await?;
-        // Find the new `Invite` statement, under whose id the label and the safety words are stored.
+        // The label and the safety words are stored under the invite's id: that of its `Invite` statement, or the key of
+        // a kept one.
         let log = group.roster().await?.log;
         let statements = log.iter().flat_map(|log| log.statements());
         let mut invites = statements.filter(
             |statement| matches!(statement.act(), Act::Invite { key, .. } if *key == invite),
         );
         let id = invites.next().map(|statement| statement.id());
+        let id = id.or(is_kept.then_some(EventId(invite.0)));
         let id = id.ok_or_else(|| Failure::unexpected("no invite was made"))?;
         if let Some(label) = label {
             self.label_invite(id, label).await?;
@@ -150,16 +169,17 @@ impl Running {
             .stored
             .spell_name(topic.keys().id, &ticket.name)
             .await?;
-        let appendix = topic.build_appendix().await?;
-        let text = ticket.encode_spelled(&spelling, &appendix, is_on_loopback)?;
+        ticket.appendix.title = topic.find_title().await?;
+        let text = ticket.encode_spelled(&spelling, is_on_loopback)?;
         Ok(TicketView {
             ticket: text.as_str().to_owned(),
             id,
             once,
             expires_at,
             words,
-            // Only an invite that expires gets a rendezvous point, at which the newcomer can find any member.
-            has_meeting_place: until != 0,
+            // Only an invite in the log that expires gets a rendezvous point, at which the newcomer can find any member.
+            has_meeting_place: until != 0 && !is_kept,
+            is_kept,
         })
     }
 

@@ -32,7 +32,7 @@ use tokio::{
 
 use crate::{
     Failure,
-    engine::{Engine, Ports, talks::MESSAGE_PREFIXES},
+    engine::{Engine, Ports, unsent::MESSAGE_PREFIXES},
     ports::erasable_until,
     use_cases::{
         devices::recovery::Recovery, files::Files,

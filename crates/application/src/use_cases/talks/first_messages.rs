@@ -22,8 +22,8 @@ use crate::{
     engine::talks::{
         Talk, find_talk,
         first_messages::{MESSAGES_MAX, Message, ReceivedMessages, Sealed, list_received, post_at},
-        unsent::unsent_in,
     },
+    engine::unsent::unsent_in,
     engine::{TopicHandle, requests::all_sent},
     ports::{Page, RecordKey},
     use_cases::account::preferences::json,

@@ -168,16 +168,14 @@ impl Talks {
         let key = ticket.secret.key();
         let invite = Some(key);
         // A talk has no title, and no list of invites.
-        let ticket = if ticket.name.invited_to_talk().is_some() {
-            ticket.encode(is_on_loopback)?
-        } else {
+        if ticket.name.invited_to_talk().is_none() {
             let local = self.local();
             local
                 .set(INVITED.join(key), Some(&person), Some(until))
                 .await?;
-            let appendix = topic.build_appendix().await?;
-            ticket.encode_spelled(ticket.name.as_str(), &appendix, is_on_loopback)?
-        };
+            ticket.appendix.title = topic.find_title().await?;
+        }
+        let ticket = ticket.encode(is_on_loopback)?;
         let posted = first.topic.send_invite(person, &ticket, until).await?;
         let mut events = vec![(first.topic.keys().id, posted.id)];
         for other in others {

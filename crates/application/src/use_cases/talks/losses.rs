@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 
 use kukuri_domain::{AuthorId, roster::InviteKey, topic::GroupId};
 
-use super::{Talks, answering::standing_in, carriers::Route, joined::Phase};
+use super::{Talks, carriers::Route, joined::Phase, standing_in};
 use crate::{
     Failure,
     engine::{

@@ -29,7 +29,7 @@ use kukuri_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::{Talks, answering::standing_in, carriers::Carrier, joined::Phase};
+use super::{Talks, carriers::Carrier, joined::Phase, standing_in};
 use crate::{
     Failure,
     engine::{

@@ -18,8 +18,8 @@ use tokio::{sync::Notify, time::sleep};
 
 use super::{
     Talks,
-    answering::standing_in,
     joined::{Reaction, reaction},
+    standing_in,
 };
 use crate::{
     Failure,
@@ -96,7 +96,7 @@ impl Talks {
         let thefts = self.recovery.find_thefts().await?;
         self.fill_new_talks(&thefts).await?;
         self.merge_notes(&thefts).await?;
-        self.post_unsent().await?;
+        self.engine.post_unsent(None).await?;
         let is_waiting = self.restart_stolen_talks(&thefts).await?;
         // Nothing is replaced while the system clock shows a time before the theft, because the new keys would count as
         // stolen too.

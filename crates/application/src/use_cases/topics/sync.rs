@@ -190,8 +190,10 @@ impl Running {
         let has_misdated = topic.count_dated_ahead().await? > 0;
         let mut outcomes = try_join_all(halves.clone().map(exchange_in_time)).await?;
         let met = outcomes.iter().any(|best| *best != Comparison::Unanswered);
-        if has_misdated && met {
-            // The member may have confirmed this machine's clock. It then needs the corrected copies too.
+        // The member may have let this device in, and then needs what the user wrote while waiting.
+        let has_posted = met && self.engine.post_unsent_or_log(None).await.has_posted;
+        if has_misdated && met || has_posted {
+            // The member may also have confirmed this machine's clock. It then needs the corrected copies too.
             topic.correct_dates().await;
             outcomes = try_join_all(halves.map(exchange_in_time)).await?;
         }
@@ -218,13 +220,12 @@ impl Running {
         let me = self.stored.profile.author;
         let roster = self.stored.load_roster(id).await?.unwrap_or_default();
         let talk = find_talk(store, id).await?;
-        // The user can already write in a direct message that has yet to let this device in.
+        // The user can already write in a topic that has yet to let this device in.
         let is_waiting = topic
             .group()
             .is_some_and(|it| it.standing() == Standing::Waiting);
-        let can_write = roster.is_in || is_waiting && talk.is_some();
         let mut undelivered = 0;
-        if can_write && has_recipient(me, &roster, talk.as_ref()) {
+        if is_waiting || roster.is_in && has_recipient(me, &roster, talk.as_ref()) {
             undelivered = missing.files_only_here as u64;
             if !reached(Comparison::CaughtUp) {
                 undelivered += count_undelivered(store, id, me, &roster, talk.as_ref()).await?;

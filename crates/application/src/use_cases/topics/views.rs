@@ -7,6 +7,7 @@
 //!
 //! Must never call a use case such as `posts` or `membership`, because they call this module.
 
+mod joining;
 mod shared_texts;
 mod titles;
 
@@ -22,7 +23,7 @@ use crate::{
     },
     views::{
         LeftTopicView, LimitsView, Standing, TopicView,
-        topic_parts::{Activity, TopicDetails, TopicState},
+        topic_parts::{Activity, InviteDetails, TopicDetails, TopicState},
     },
 };
 
@@ -180,7 +181,12 @@ impl Stored {
                 .await?;
             let title = chosen.unwrap_or_else(|| original.clone());
             let founding = self.founded_names.get(topic.id);
+            let invites = match talk {
+                None => self.load_invite_details(topic.id).await?,
+                Some(_) => InviteDetails::default(),
+            };
             let details = TopicDetails {
+                invites,
                 has_shared_secret: founding.is_some_and(|founding| founding.has_shared_secret),
                 talk,
                 founder,

@@ -3,7 +3,10 @@
 //! Must never print a ticket anywhere but where it was asked for.
 
 use kukuri_domain::{UnixMs, encoding::is_word, words};
-use kukuri_node::Failure;
+use kukuri_node::{
+    Failure,
+    client::mailbox::{self, FLUSH_WITHIN},
+};
 use kukuri_terminal::{
     console::aside, heard::Heard, language::say, qr, references::parse_id, render,
 };
@@ -19,6 +22,8 @@ use crate::{
     commands::waiting,
 };
 
+const YEAR_MS: u64 = 366 * 24 * 60 * 60_000;
+
 /// `kukuri topic invite`
 pub async fn invite(args: &ProfileArgs, options: &InviteArgs) -> Result<(), Failure> {
     let out = new_file(options.out.as_deref())?;
@@ -26,9 +31,27 @@ pub async fn invite(args: &ProfileArgs, options: &InviteArgs) -> Result<(), Fail
         let client = access.client();
         let expires_at = options.expires.0.map(|ms| UnixMs(client.now().0 + ms));
         let label = options.label.as_deref();
-        let made = client.invite_labelled(topic, options.once, expires_at, label);
-        let made = made.await?;
-        let heard = waiting::heard(access, console, topic).await;
+        // An invite that lasts this long is kept for machines that are set up later.
+        let is_lasting = options.expires.0.is_none_or(|ms| ms > YEAR_MS);
+        let once = options.once || !options.many && !is_lasting;
+        let made = client.invite_labelled(topic, once, expires_at, label).await?;
+        if !once && !options.many {
+            console.warn(&say!(
+                "an invite of more than a year is for everybody who has it; add --many to say so, or --once for one person",
+                "有効期間が 1 年を超える招待は、持っている人なら誰でも使えます。それでよければ --many を、一人だけにするには --once を付けてください"
+            ));
+        }
+        // No member has to hear of a kept invite, but the newcomer looks for this device's head in the mailbox.
+        let heard = if made.is_kept {
+            let flushing = mailbox::flush(client, topic, FLUSH_WITHIN);
+            let flushed = waiting::announced(console, waiting::for_servers(), flushing).await;
+            if let Some(mailbox) = flushed.filter(|it| !mailbox::has_ready_relay(it)) {
+                console.remark(&render::mailbox::not_deposited(&mailbox));
+            }
+            Heard::Unknown
+        } else {
+            waiting::heard(access, console, topic).await
+        };
         console.remark(&heard.below(render::ticket_intro(&made, client.now())));
         if heard == Heard::NobodyToTell {
             console.remark(&say!(
@@ -90,7 +113,13 @@ pub async fn revoke(args: &ProfileArgs, topic: &str, invite: &str) -> Result<(),
         };
         let revoked = client.revoke(topic, meant, None);
         waiting::announced(console, waiting::comparing_logs(), revoked).await?;
-        let heard = waiting::heard(access, console, topic).await;
+        let is_kept = open.iter().any(|it| it.is_kept && Some(it.id) == meant);
+        let heard = if is_kept {
+            mailbox::flush(client, topic, FLUSH_WITHIN).await;
+            Heard::Unknown
+        } else {
+            waiting::heard(access, console, topic).await
+        };
         let closed = meant.map_or(open.len(), |_| 1);
         let answer = waiting::with_heard(json!({ "closed": closed }), &heard);
         console.answer(&answer, |_| {

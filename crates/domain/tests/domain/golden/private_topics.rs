@@ -6,8 +6,8 @@ use kukuri_domain::{
     peer::PeerSpec,
     presence::{Side, group_proof},
     roster::{
-        Act, Claim, EpochSecret, GoodEpoch, InviteKey, InviteSecret, Join, KeySignature, MemberKey,
-        PairingTicket, SafetyWords, Statement, Ticket,
+        Act, Appendix, Claim, EpochSecret, GoodEpoch, InviteKey, InviteSecret, Join, KeySignature,
+        MemberKey, PairingTicket, SafetyWords, Statement, Ticket,
     },
     topic::GroupId,
     wire::{
@@ -179,6 +179,7 @@ fn ticket(vectors: &mut Vectors) {
             peer: PeerId(range(0x80)),
             addresses: addresses.to_vec(),
         }],
+        appendix: Appendix::default(),
     };
     let text = ticket.encode(false).expect("within the limits");
     let invite = ticket.secret.key();
@@ -186,6 +187,16 @@ fn ticket(vectors: &mut Vectors) {
     put(vectors, "ticket/invite_key".to_owned(), invite.0);
     let words = SafetyWords::of(ticket.group, invite).to_string();
     put(vectors, "ticket/words".to_owned(), words);
+    let address = invite.mailbox_address(ticket.group).expect("an address");
+    put(vectors, "ticket/request_address".to_owned(), address.0);
+    let appendix = Appendix {
+        maker: Some(DeviceId(range(0xa0))),
+        relays: vec!["wss://relay.example".parse().expect("a URL")],
+        title: Some("Home".to_owned()),
+    };
+    let whole = Ticket { appendix, ..ticket }.encode(false);
+    let whole = whole.expect("within the limits");
+    put(vectors, "ticket/appendix".to_owned(), &whole[text.len()..]);
 }
 
 fn group_frames(vectors: &mut Vectors) {

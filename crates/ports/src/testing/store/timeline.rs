@@ -172,6 +172,14 @@ impl Timeline for MemoryStore {
         self.read_all(|state| state.profile_in(state.topics.get(&topic)?, author))
     }
 
+    async fn profile_event(
+        &self,
+        topic: TopicId,
+        author: AuthorId,
+    ) -> Result<Option<SignedEvent>, StoreError> {
+        self.read_all(|state| Some(state.topics.get(&topic)?.latest_profile(author)?.0.clone()))
+    }
+
     async fn record_profile(
         &self,
         author: AuthorId,
@@ -721,20 +729,9 @@ impl State {
     }
 
     pub(super) fn profile_in(&self, t: &Topic, author: AuthorId) -> Option<StoredProfile> {
-        // Check the kind first, because this runs for the author of every post.
-        let is_profile = |row: &&Row| row.event.as_nostr().kind == nostr::event::Kind::Metadata;
-        let told = t.rows.values().filter(is_profile);
-        let told = told.filter(|row| row.event.author() == author);
-        let told = told.filter_map(|row| match row.event.meaning() {
-            Meaning::Profile(profile) => Some((row.event.order(), profile)),
-            _ => None,
-        });
-        // Of two profiles with the same timestamp, the one with the lower id wins (NIP-01).
-        let latest = told.max_by_key(|(order, _)| (order.at(), Reverse(order.id)));
-        latest.map(|(order, profile)| StoredProfile {
-            profile,
-            at: order.at(),
-        })
+        let (event, profile) = t.latest_profile(author)?;
+        let at = event.order().at();
+        Some(StoredProfile { profile, at })
     }
 
     pub(super) fn profile(&self, author: AuthorId) -> Option<StoredProfile> {
@@ -759,5 +756,20 @@ impl State {
         told.into_iter()
             .map(|(author, told)| (author, told.profile.name))
             .collect()
+    }
+}
+
+impl Topic {
+    fn latest_profile(&self, author: AuthorId) -> Option<(&SignedEvent, Profile)> {
+        // Check the kind first, because this runs for the author of every post.
+        let is_profile = |row: &&Row| row.event.as_nostr().kind == nostr::event::Kind::Metadata;
+        let told = self.rows.values().filter(is_profile);
+        let told = told.filter(|row| row.event.author() == author);
+        let told = told.filter_map(|row| match row.event.meaning() {
+            Meaning::Profile(profile) => Some((&row.event, profile)),
+            _ => None,
+        });
+        // Of two profiles with the same timestamp, the one with the lower id wins (NIP-01).
+        told.max_by_key(|(event, _)| (event.order().at(), Reverse(event.id())))
     }
 }

@@ -45,6 +45,7 @@ fn paused(pause: MailboxPause) -> MailboxView {
             .into(),
         proposal: Some(proposal.clone()),
         declined: Some(proposal),
+        is_off: true,
         missing: Some(vec![author(None)]),
         unaware: vec![author(None)],
         pause: Some(pause),

@@ -96,6 +96,11 @@ impl MailboxHolds {
         Ok(lost)
     }
 
+    /// Ends the kept invites if that is still to be done after a theft, so that none of them admits the thief.
+    pub(crate) async fn end_exposed_invites(&self) -> Result<(), Failure> {
+        self.recovery.sign_out_browsers().await
+    }
+
     /// Lists the notices that the topic was recreated, which go into its mailbox even while posts are held back.
     ///
     /// They count whichever owner wrote them, and even if a later write, such as the thief's, has replaced them.

@@ -1,22 +1,29 @@
-//! Signs out every browser after a theft, because the stolen device may have a session with this one (ADR 0120).
+//! Signs out every browser after a theft, because the stolen device may have a session with this one (ADR 0120). It
+//! also ends this device's kept invites, which the thief may have read (ADR 0133).
 //!
 //! That is due when the user reports a theft here, and when a paired device tells of one. The device record says what
 //! is due, so a crash cannot leave a session open. Must never sign out a browser because of a wiped device.
 
-use kukuri_protocol::safeguard::Safeguard;
+use kukuri_protocol::{membership::Command, safeguard::Safeguard};
 
 use super::Recovery;
-use crate::Failure;
+use crate::{Failure, use_cases::devices::try_command};
 
 impl Recovery {
-    /// Ends every session, sign-in code and push subscription, unless that was done after each known theft.
+    /// Ends every session, sign-in code, push subscription and kept invite, unless that was done after each known theft.
     pub(super) async fn sign_out_browsers(&self) -> Result<(), Failure> {
         let due = self.devices.record().await?.due_sign_outs();
         if due.is_empty() {
             return Ok(());
         }
+        // Only a simulation switches the safeguards off.
+        if Safeguard::EndKeptInvites.is_on() {
+            self.engine.all_topics().await;
+            for topic in self.devices.private_topics().await {
+                try_command(&topic, Command::EndKeptInvites).await?;
+            }
+        }
         let mut signed_out_at = None;
-        // Only a simulation switches the safeguard off.
         if let Some(browsers) = self
             .browsers
             .as_ref()

@@ -19,7 +19,8 @@ use crate::{
         Roster,
         pins::pinned_by,
         reserved_keys::is_reserved,
-        talks::{Talk, all_talks, unsent::unsent_in},
+        talks::{Talk, all_talks},
+        unsent::list_unsent,
     },
     ports::{EventStore, OwnEvents, Receipt, TopicBook},
     views::UndeliveredView,
@@ -45,11 +46,8 @@ pub(crate) async fn count_undelivered(
     if has_recipient(me, roster, talk) {
         count += count_unconfirmed(store, topic, roster).await?;
     }
-    if let Some(talk) = talk {
-        let unsent = unsent_in(store, talk).await?;
-        count += unsent.iter().filter(|it| it.post.is_some()).count() as u64;
-    }
-    Ok(count)
+    let unsent = list_unsent(store, topic).await?;
+    Ok(count + unsent.iter().filter(|it| it.post.is_some()).count() as u64)
 }
 
 /// Counts this device's messages, values and changes of membership in one topic that no other device has confirmed.

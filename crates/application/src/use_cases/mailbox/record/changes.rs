@@ -261,7 +261,8 @@ impl Choices {
         }
     }
 
-    fn is_off(&self, topic: TopicId) -> bool {
+    /// Whether the user has said no to any mailbox in a topic.
+    pub(crate) fn is_off(&self, topic: TopicId) -> bool {
         self.get(topic).is_some_and(|choice| choice.is_off)
     }
 

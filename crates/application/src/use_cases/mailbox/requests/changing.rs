@@ -9,6 +9,7 @@ use kukuri_domain::{
     mailbox::{PROPOSAL_KEY, RelayUrl},
     topic::GroupId,
 };
+use kukuri_protocol::membership::Command;
 use tokio::sync::MutexGuard;
 
 use crate::{
@@ -73,6 +74,13 @@ impl Running {
         let commit = async { Ok(self.stored.book.update_record(CHOICES, change).await??) };
         self.make_step(by, step, commit).await?;
         drop(lock);
+        // Only the mailbox admits by a kept invite.
+        let id = group.local_id();
+        if after.relays_of(id).is_empty()
+            && let Some(group) = self.engine.topic(&id).and_then(|it| it.group().cloned())
+        {
+            group.command(Command::EndKeptInvites).await?;
+        }
         mailboxes.review().await
     }
 

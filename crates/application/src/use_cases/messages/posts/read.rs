@@ -8,7 +8,9 @@
 //! A request reads from those topics and merges the results. Then it completes each post with its author's role, its
 //! delivery and the like.
 
-use kukuri_domain::{AuthorId, EventId, EventOrder, EventRef, TopicId, TopicRef, UnixMs};
+use kukuri_domain::{
+    AuthorId, EventId, EventOrder, EventRef, TopicId, TopicRef, UnixMs, topic::Visibility,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -105,7 +107,16 @@ impl Local {
             stored.count_circle(&mut topic).await?;
         }
         let posts = stored.read_posts(&source, query).await?;
-        let posts = self.complete_posts(&source, posts).await?;
+        let mut posts = self.complete_posts(&source, posts).await?;
+        // The newest page begins with what the user has written while waiting to be let in. A direct message has those
+        // in its view.
+        let is_newest = query.before.is_none() && query.author.is_none();
+        if is_newest && topic.visibility == Visibility::Private && topic.talk.is_none() {
+            let mut unsent = stored.list_unsent_posts(topic.id).await?;
+            unsent.retain(|it| posts.iter().all(|post| post.event.id() != it.event.id()));
+            posts.splice(..0, unsent.into_iter().rev());
+            posts.truncate(query.limit as usize);
+        }
         // A post that arrives late sorts among older ones, and may lie before this page. Return such unread posts too,
         // so that the user does not miss them.
         let mut earlier = Vec::new();
@@ -179,7 +190,7 @@ impl Local {
 
     /// Reads posts by their ids.
     ///
-    /// If none is stored, it looks among the *unsent* messages. The user wrote those in a direct message that has not
+    /// If none is stored, it looks among the *unsent* messages. The user wrote those in a topic that has not
     /// let this device in yet, and they become posts when it does.
     pub(crate) async fn get_posts(
         &self,

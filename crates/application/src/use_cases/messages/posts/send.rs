@@ -7,8 +7,8 @@
 //!   read it.
 //! - A direct message that is over takes no message, because the other person would never get it.
 //! - If the topic has a timer for disappearing messages, the message expires by it.
-//! - A user who has accepted a direct message cannot post there until the other person's device has let theirs in. What
-//!   they write meanwhile is kept on this device as an *unsent* message, and is posted later.
+//! - A user who has accepted an invite or a direct message cannot post there until their device is let in. What they
+//!   write meanwhile is kept on this device as an *unsent* message, and is posted later.
 //! - A browser repeats a request that got no answer. So the id of the message is first written to a *journal* on the
 //!   disk, by which the node recognises the repeat even after a crash, and does not post twice.
 
@@ -92,12 +92,14 @@ impl Running {
         let id = topic.keys().id;
         let author = topic.own_author();
 
-        // In a direct message that has not let this device in yet, keep the message as unsent. `sign_unsent` returns
-        // `None` in any other topic.
+        // In a topic that has not let this device in yet, keep the message as unsent. `sign_unsent` returns `None` in
+        // any other topic.
         let is_plain = referenced.is_none() && draft.files.is_none();
-        if let Some((talk, event)) = self.talks.sign_unsent(topic, draft.text, is_plain).await? {
+        if let Some(message) = self.engine.sign_unsent(topic, draft.text, is_plain).await?
+            && let Some(event) = message.post.clone()
+        {
             self.record_in_journal(draft.key, id, event.id()).await?;
-            self.talks.keep_unsent(&talk, event.clone()).await?;
+            self.engine.keep_unsent(&message).await?;
             self.announce_unsent(topic).await;
             let post = PostView::bare(event, self.stored.now(), PostState::default());
             return Ok(PostView { author, ..post });

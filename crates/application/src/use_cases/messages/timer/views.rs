@@ -7,7 +7,7 @@ mod missed;
 use std::collections::BTreeMap;
 
 use kukuri_domain::{
-    EntryKey, SignedEvent, TopicId,
+    SignedEvent, TopicId,
     timer::{TIMER_KEY, Timer},
 };
 
@@ -16,6 +16,7 @@ use crate::{
     Failure,
     catalogue::problems::PostProblem,
     engine::TopicHandle,
+    engine::reserved_keys::find_reserved,
     use_cases::context::Stored,
     views::{TimerView, topic_parts::TimerDetails},
 };
@@ -86,9 +87,9 @@ impl Stored {
     }
 
     async fn find_timer_write(&self, topic: TopicId) -> Result<Option<SignedEvent>, Failure> {
-        let key = EntryKey::new(TIMER_KEY).map_err(Failure::unexpected)?;
-        let write = self.store.entries_of(topic, vec![key]).await?.pop();
-        Ok(write.map(|stored| stored.event))
+        Ok(find_reserved(self.store.as_ref(), topic, &[TIMER_KEY])
+            .await?
+            .pop())
     }
 }
 

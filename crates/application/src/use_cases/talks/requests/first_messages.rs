@@ -13,7 +13,7 @@ use crate::{
     engine::TopicHandle,
     ports::PostState,
     use_cases::context::Running,
-    views::{Changed, NodeEvent, SentView},
+    views::{Changed, NodeEvent, SentView, TopicEvent},
 };
 
 impl Running {
@@ -24,7 +24,7 @@ impl Running {
         id: EventId,
         text: Option<&str>,
     ) -> Result<Option<SentView>, Failure> {
-        let Some(id) = self.talks.change_unsent(topic, id, text).await? else {
+        let Some(id) = self.engine.change_unsent(topic, id, text).await? else {
             return Ok(None);
         };
         self.announce_unsent(topic).await;
@@ -32,8 +32,9 @@ impl Running {
         Ok(Some(SentView { id, state }))
     }
 
-    /// Tells the other person and this node's front ends that the unsent messages of a talk have changed.
+    /// Tells this node's front ends, and the other person of a talk, that the unsent messages have changed.
     pub(crate) async fn announce_unsent(&self, topic: &TopicHandle) {
+        topic.announce(TopicEvent::Resync);
         self.talks.send_first_messages_of(topic).await;
         self.engine.broadcast(NodeEvent::changed(Changed::Inbox));
     }

@@ -4,7 +4,7 @@ use super::*;
 use crate::{
     engine::{
         local::LocalEntries,
-        talks::unsent::{UnsentMessage, all_unsent},
+        unsent::{UnsentMessage, all_unsent},
     },
     views::{FirstLine, Hold},
 };

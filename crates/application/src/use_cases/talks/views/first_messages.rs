@@ -14,8 +14,8 @@ use crate::{
     engine::talks::{
         Talk, find_talk,
         first_messages::{self, MESSAGES_MAX, Message, ReceivedMessages, post_at},
-        unsent::unsent_in,
     },
+    engine::unsent::{list_unsent, unsent_in},
     ports::{Page, PostState},
     use_cases::context::Stored,
     views::{FirstLine, PostView},
@@ -204,11 +204,8 @@ impl Stored {
 
     /// Returns the user's unsent messages in a topic, as the posts that they will become.
     pub(crate) async fn list_unsent_posts(&self, topic: TopicId) -> Result<Vec<PostView>, Failure> {
-        let Some(talk) = self.find_talk(topic).await? else {
-            return Ok(Vec::new());
-        };
         let mut posts = Vec::new();
-        for message in unsent_in(self.store.as_ref(), &talk).await? {
+        for message in list_unsent(self.store.as_ref(), topic).await? {
             if let Some(event) = message.post {
                 let author = self.get_own_author().await?;
                 let post = PostView::bare(event, message.at, PostState::default());

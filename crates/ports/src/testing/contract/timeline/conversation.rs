@@ -498,6 +498,12 @@ async fn names_are_told_and_recorded(store: &impl EventStore) {
     let in_topic = in_topic.expect("it was told");
     assert_eq!(in_topic.at, UnixMs(BASE.0 + 31_000));
     assert_eq!(in_topic.profile.about.as_deref(), Some("weaver"));
+    let event = store.profile_event(TOPIC, author(0)).await.expect("read");
+    assert_eq!(event.map(|it| it.order().at()), Some(in_topic.at));
+    assert_eq!(
+        store.profile_event(OTHER, author(1)).await.expect("read"),
+        None
+    );
     let names = store.names(10).await.expect("names");
     let expected = [(author(0), "Aya II"), (author(2), "a b")];
     assert_eq!(names, expected.map(|(who, name)| (who, name.to_owned())));

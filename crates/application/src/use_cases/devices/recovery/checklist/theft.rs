@@ -7,6 +7,7 @@
 //! 2. Everybody who came in lately is removed, or has the user's all-clear (`newcomers`).
 //! 3. Every invite is revoked, unless its author knew of every *taking*, which is a statement that took somebody out.
 //!    The thief may have read the others. That one has ended is not enough, because a restored device overlooks that.
+//!    The kept invites of other devices are in no log, but a taking or a revocation of all invites ends them.
 //! 4. Every other device that is in has answered with a log that holds those statements. One of them must be another
 //!    person's, because an old backup may know nobody.
 //! 5. The user has paired each of her other devices again or removed it, and no other theft is open in the topic
@@ -19,7 +20,10 @@
 
 use std::{collections::BTreeSet, mem};
 
-use kukuri_domain::{AuthorId, DeviceId, EventId, TopicId, UnixMs};
+use kukuri_domain::{
+    AuthorId, DeviceId, EventId, TopicId, UnixMs,
+    roster::{Act, MemberKey},
+};
 use kukuri_protocol::{membership::Command, safeguard::Safeguard};
 
 use super::{
@@ -214,7 +218,8 @@ impl Recovery {
         let is_alone = !roster.has_others(me) && !roster.is_unanswered;
         if roster.is_in && !names_people && (has_answer || is_alone) {
             let count = count_exposed_invites(record, topic, &review.open);
-            line.open_invites = (count > 0).then(|| open_invites(roster, count, me));
+            let has_unseen = self.may_have_unseen_invites(record, topic, &review.open);
+            line.open_invites = (count > 0 || has_unseen).then(|| open_invites(roster, count, me));
         }
         let has_step = names_people || line.open_invites.is_some();
         if has_step || !has_answer || !roster.is_in {
@@ -228,6 +233,44 @@ impl Recovery {
             self.store_tick(line, record).await?;
         }
         Ok(())
+    }
+
+    /// Whether another device may hold a kept invite that the thief of one of the `stolen` devices has read.
+    ///
+    /// A removal ends the kept invites. For a device that was never in the topic there is none, so only a revocation
+    /// of all invites from after the report does.
+    fn may_have_unseen_invites(
+        &self,
+        record: &Record,
+        topic: &PrivateTopic,
+        stolen: &[DeviceId],
+    ) -> bool {
+        let roster = &topic.roster;
+        let outside = stolen
+            .iter()
+            .filter(|it| list_removals(&topic.own, **it).is_empty());
+        let reported_at = outside.map(|it| record.removed[it].at.secs()).max();
+        let (Some(reported_at), Some(log)) = (reported_at, &roster.log) else {
+            return false;
+        };
+        let is_admin =
+            |key: &MemberKey| roster.state.members.get(key).is_some_and(|it| it.is_admin);
+        let mut places = roster.state.places.iter();
+        let has_other_admin =
+            places.any(|it| it.device != self.devices.me() && is_admin(&it.member));
+        let is_revoked = log.statements().any(|one| {
+            *one.act() == Act::Revoke(None)
+                && is_admin(&MemberKey(one.by().0))
+                && roster
+                    .written_at
+                    .get(&one.id())
+                    .is_some_and(|at| at.secs() >= reported_at)
+        });
+        // Two people make no invites. Only a simulation switches the safeguard off.
+        let is_talk = log.statements().any(
+            |one| matches!(one.act(), Act::Found { name, .. } if name.invited_to_talk().is_some()),
+        );
+        has_other_admin && !is_revoked && !is_talk && Safeguard::RevokeUnseenInvites.is_on()
     }
 
     /// Adds whose devices have all answered, and whose have not. Returns whether a device of another person has.

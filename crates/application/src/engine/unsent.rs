@@ -1,12 +1,16 @@
-//! Stores unsent messages: what the user wrote in a talk while this device waited to be let in.
+//! Stores *unsent messages*: what the user wrote in a private topic or a direct message (a *talk*) while this device
+//! waited to be let in.
 //!
-//! Each message is a local entry of its own, until `use_cases::talks::answering` has posted it.
+//! The topic takes no post from this device yet, so each message is a local entry of its own, until `posting` has
+//! posted it.
+
+mod posting;
 
 use kukuri_domain::{AuthorId, EventId, SignedEvent, TopicId, UnixMs};
 use kukuri_protocol::json::record_key;
 use serde::{Deserialize, Serialize};
 
-use super::Talk;
+use super::talks::{Talk, find_talk, first_messages};
 use crate::{
     engine::local::{LocalEntries, LocalReader},
     ports::{EntryStore, RecordKey, StoreError},
@@ -15,19 +19,25 @@ use crate::{
 /// The prefix of the keys, which go on with the other person and the time. Not expendable: an entry may be the only
 /// copy of its message.
 const UNSENT: RecordKey<UnsentMessage> = record_key(PREFIX);
-pub(super) const PREFIX: &str = "waiting-line/";
+const PREFIX: &str = "waiting-line/";
 
-/// A message of the user that cannot be posted before its talk opens.
+/// The prefixes of the local entries that hold the text of messages.
+pub(crate) const MESSAGE_PREFIXES: [&str; 2] = [first_messages::PREFIX, PREFIX];
+
+/// A message of the user that cannot be posted before this device is let in.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct UnsentMessage {
-    /// The other person.
+    /// The other person of a talk. In any other topic it is the user.
     pub(crate) to: AuthorId,
-    /// Its talk. `None` after the node has left that for a newer talk with the person, which gets the message.
+    /// Its topic. `None` after the node has left a talk for a newer talk with the person, which gets the message.
     pub(crate) talk: Option<TopicId>,
     pub(crate) at: UnixMs,
     /// The signed post. `None` if the user has deleted it: the entry stays, so that the other person's node learns to
     /// delete its first message too.
     pub(crate) post: Option<SignedEvent>,
+    /// Whether `post` has the time and the timer with which it is posted.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_final: bool,
 }
 
 impl UnsentMessage {
@@ -44,7 +54,7 @@ impl UnsentMessage {
     }
 }
 
-/// The unsent messages of all talks, oldest first.
+/// The unsent messages of all topics, oldest first.
 pub(crate) async fn all_unsent(store: &dyn EntryStore) -> Result<Vec<UnsentMessage>, StoreError> {
     let mut messages = LocalReader::new(store).list_values(UNSENT).await?;
     messages.sort_by_key(|message| message.at);
@@ -58,6 +68,21 @@ pub(crate) async fn unsent_in(
 ) -> Result<Vec<UnsentMessage>, StoreError> {
     let mut messages = all_unsent(store).await?;
     messages.retain(|message| message.is_in(talk));
+    Ok(messages)
+}
+
+/// The unsent messages of one topic, which may be a talk, oldest first.
+pub(crate) async fn list_unsent(
+    store: &dyn EntryStore,
+    topic: TopicId,
+) -> Result<Vec<UnsentMessage>, StoreError> {
+    let mut messages = all_unsent(store).await?;
+    if !messages.is_empty() {
+        let talk = find_talk(store, topic).await?;
+        messages.retain(|it| {
+            it.talk == Some(topic) || talk.as_ref().is_some_and(|talk| it.is_in(talk))
+        });
+    }
     Ok(messages)
 }
 
