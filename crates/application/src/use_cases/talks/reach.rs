@@ -4,7 +4,7 @@
 
 use kukuri_domain::AuthorId;
 
-use super::{Talks, answering::standing_in, carriers::Route, joined::JoinedTalk};
+use super::{Talks, carriers::Route, joined::JoinedTalk, standing_in};
 use crate::{
     Failure,
     catalogue::problems::TalkProblem,
