@@ -79,7 +79,7 @@ fn slow_a_lost_machine_comes_back_and_its_keys_are_shut_out() {
     says(&mika, &["topic", "join", "lobby", "--public"]).check(0, &[]);
     says(&mika, &["post", "lobby", "hello", "--wait", "0"]).check(0, &[]);
     let node = up(&mika);
-    let ticket = says(&mika, &["topic", "invite", "family"]).out;
+    let ticket = says(&mika, &["topic", "invite", "family", "--many"]).out;
     let others = ["ken", "aoi"].map(|name| {
         let home = Home::new();
         says(&home, &["identity", "name", name]).check(0, &[]);

@@ -212,7 +212,7 @@ fn slow_blanks_around_a_passphrase_get_a_hint_and_still_count() {
 
     // A vault that was sealed with the blanks opens with them.
     says(&new, &["topic", "create", "family"]).check(0, &[]);
-    assert_eq!(json_of(&new, &["topic", "invite", "family"])["once"], false);
+    assert_eq!(json_of(&new, &["topic", "invite", "family"])["once"], true);
 }
 
 #[test]

@@ -85,7 +85,7 @@ fn slow_a_pairing_sets_an_unused_account_aside() {
 #[ignore = "starts the program: cargo xtask test slow"]
 fn slow_the_words_of_an_invite_stay_and_offline_members_lead_to_the_mailbox() {
     let (mika, node) = owner();
-    let made = json_of(&mika, &["topic", "invite", "family"]);
+    let made = json_of(&mika, &["topic", "invite", "family", "--many"]);
     let words = made["words"].as_str().expect("words");
     let ken = member(&mika, "ken");
     node.stop_cleanly();

@@ -140,7 +140,7 @@ fn slow_a_terminal_asks_first_and_warns_the_owner_and_the_last_admin() {
     let aoi = named("aoi");
     create(&mika, "family");
     let _nodes = [&mika, &ken, &aoi].map(up);
-    let ticket = ok(&mika, &["topic", "invite", "family"]).out;
+    let ticket = ok(&mika, &["topic", "invite", "family", "--many"]).out;
     for home in [&ken, &aoi] {
         accept(home, &ticket, &[]).check(0, &[]);
     }
@@ -187,7 +187,7 @@ fn slow_a_refused_ticket_takes_nothing_from_somebody_who_was_removed() {
     create(&mika, "family");
     let _nodes = [&mika, &ken].map(up);
     ok(&mika, &["post", "family", "hello"]);
-    let ticket = ok(&mika, &["topic", "invite", "family"]).out;
+    let ticket = ok(&mika, &["topic", "invite", "family", "--many"]).out;
     accept(&ken, &ticket, &[]).check(0, &[]);
     until("ken is removed", || {
         says(&mika, &["topic", "remove", "family", "ken", "--yes"]).code == Some(0)

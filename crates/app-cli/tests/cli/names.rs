@@ -136,7 +136,7 @@ fn a_second_topic_of_one_name_gets_a_name_of_its_own() {
     let _in_laws = up(&in_laws);
     create(&in_laws, "family");
     post(&in_laws, "family", "from oma");
-    let ticket = ok(&in_laws, &["topic", "invite", "family"]).out;
+    let ticket = ok(&in_laws, &["topic", "invite", "family", "--many"]).out;
 
     let mika = named("mika");
     create(&mika, "family");

@@ -335,7 +335,7 @@ fn slow_a_post_that_arrives_after_the_removal_of_its_author_is_marked() {
     let mika = Person::up(named("mika"));
     mika.says(&["topic", "create", "family"]).check(0, &[]);
     until_the_next_second();
-    let ticket = mika.says(&["topic", "invite", "family"]).out;
+    let ticket = mika.says(&["topic", "invite", "family", "--many"]).out;
     let [ken, aoi] = ["ken", "aoi"].map(|name| {
         let person = Person::up(named(name));
         let accept = ["topic", "accept", "--yes", "-"];

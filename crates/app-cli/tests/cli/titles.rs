@@ -101,7 +101,7 @@ fn slow_a_sync_undoes_the_write_of_a_removed_member() {
     create(&aya, "lab");
     let ayas_node = up(&aya);
     let pis_node = up(&pi);
-    let ticket = ok(&aya, &["topic", "invite", "lab"]).out;
+    let ticket = ok(&aya, &["topic", "invite", "lab", "--many"]).out;
     for member in [&pi, &ken] {
         accept(member, &ticket, &[]).check(0, &[]);
     }
