@@ -18,6 +18,12 @@ const NO_AUTOCOMPLETE = {
     message: 'Give every field for text autoComplete="off", so that the browser does not store it.',
 };
 
+// A new function in each render would be a new query in each render.
+const NO_INLINE_READ = {
+    selector: "CallExpression[callee.name='useRead'] > :function.arguments:first-child",
+    message: "Declare the function that `useRead` calls outside of the component.",
+};
+
 // The rule `no-restricted-imports` would miss `import()` and `import.meta.glob`.
 const SCREENS = String.raw`/\bscreens\b/`;
 const NO_SCREEN = {
@@ -60,12 +66,12 @@ export default tseslint.config(
                     ],
                 },
             ],
-            "no-restricted-syntax": ["error", NO_MARKUP, NO_AUTOCOMPLETE],
+            "no-restricted-syntax": ["error", NO_MARKUP, NO_AUTOCOMPLETE, NO_INLINE_READ],
         },
     },
     { files: ["src/ipc/**"], rules: { "no-restricted-imports": "off" } },
     {
         files: ["src/components/**"],
-        rules: { "no-restricted-syntax": ["error", NO_MARKUP, NO_AUTOCOMPLETE, NO_SCREEN] },
+        rules: { "no-restricted-syntax": ["error", NO_MARKUP, NO_AUTOCOMPLETE, NO_INLINE_READ, NO_SCREEN] },
     },
 );

@@ -1,48 +1,50 @@
-// Reads something from the node for one component. What several screens share belongs in a store.
-import { useCallback, useEffect, useRef, useState } from "react";
-import * as ipc from "../ipc";
-import type { AppError } from "../ipc/bindings";
+// Reads something from the node for a component, through the layer of queries.
+import { keepPreviousData, skipToken, useQuery } from "@tanstack/react-query";
+import { useCallback } from "react";
+import { client, load, newQueryId, optionsOf } from "../stores/app/queries";
+import type { Answer, Concerns } from "../stores/app/queries";
 
-type Answer<T> = {
-  /** Null at first. It stays during the next read, and if that fails. */
-  value: T | null;
-  /** Why the latest read failed. */
-  error: AppError | null;
+type Options = Concerns & {
+  /** Reads again when one of these changes. */
+  after?: readonly unknown[];
+  /** Reads again at this interval while the page is visible, for what no event tells. */
+  everyMs?: number | false;
 };
 
+const NO_ANSWER = { value: null, error: null };
+
+const ids = new WeakMap<object, number>();
+
 /**
- * Calls `read(...args)`, and again when one of `args` or `triggers` changes. A null `read` reads
- * nothing. `reload` reads again, never rejects, and keeps its identity.
+ * Calls `read(...args)`, and again when `args` change, when an event concerns it, and after a new connection.
+ * `read` must keep its identity, and components that read the same share one request. A null `read` reads nothing.
+ * `at` is the time of the answer. `reload` never rejects, and keeps its identity while the arguments do.
  */
 export function useRead<Args extends unknown[], T>(
   read: ((...args: Args) => Promise<T>) | null,
   args: NoInfer<Args>,
-  triggers: readonly unknown[] = [],
-): Answer<T> & { reload: () => Promise<void> } {
-  const [answer, setAnswer] = useState<Answer<T>>({ value: null, error: null });
-  const load = useRef<(() => Promise<void>) | null>(null);
-  useEffect(() => {
-    if (read === null) return;
-    let asked = 0;
-    // Only a later answer outdates one, so that polling a slow node still shows something.
-    let shown = 0;
-    load.current = async () => {
-      const turn = ++asked;
-      const next = await read(...args).then(
-        (value) => ({ value, error: null }),
-        (thrown: unknown) => ({ error: ipc.errorOf(thrown) }),
-      );
-      if (turn < shown) return;
-      shown = turn;
-      setAnswer((last) => ({ ...last, ...next }));
-    };
-    void load.current();
-    return () => {
-      shown = Infinity;
-      load.current = null;
-    };
-    // eslint-disable-next-line react-hooks/exhaustive-deps -- the caller lists them
-  }, [read === null, ...args, ...triggers]);
-  const reload = useCallback(async () => load.current?.(), []);
-  return { ...answer, reload };
+  { after = [], everyMs = false, ...concerns }: Options = {},
+): Answer<T> & { at: number; reload: () => Promise<void> } {
+  if (read !== null && !ids.has(read)) ids.set(read, newQueryId());
+  const queryKey = [read === null ? null : ids.get(read), args, after];
+  const options = client.defaultQueryOptions<Answer<T>>({
+    ...(read === null
+      ? { queryKey, queryFn: skipToken }
+      : optionsOf(queryKey, () => read(...args), concerns)),
+    // A screen that opens again must not begin with the answer of its last time.
+    gcTime: 0,
+    refetchInterval: everyMs,
+    ...(concerns.isLive !== true && { placeholderData: keepPreviousData }),
+  });
+  const result = useQuery(options, client);
+  const hash = read === null ? "" : options.queryHash;
+  const reload = useCallback(() => load(client.getQueryCache().get(hash)), [hash]);
+  return {
+    ...(result.data ?? NO_ANSWER),
+    // A getter, so that an unchanged answer renders only those who ask for its time.
+    get at() {
+      return result.dataUpdatedAt;
+    },
+    reload,
+  };
 }

@@ -11,7 +11,8 @@ import { withIds, type WorldEvent } from "../ipc/mock/world";
 import type { Args, CommandName, Result } from "../ipc/transport";
 import { loadScreens } from "../screens/deferred";
 import { useApp } from "../stores/app/app";
-import { applyBatch, listenAnew } from "../stores/app/news";
+import { resetQueries } from "../stores/app/queries";
+import { applyBatch, listenAnew } from "../stores/app/start";
 import { keep } from "../stores/app/storage";
 import { useView } from "../stores/app/view";
 import { useTopics } from "../stores/topics/topics";
@@ -19,7 +20,6 @@ import { useTopics } from "../stores/topics/topics";
 await loadScreens();
 
 type Store = { getInitialState: () => object; setState: (state: object, all: true) => void };
-type Refreshing = { refresh?: { cancel?: () => void } };
 
 const MODULES = import.meta.glob<object>(
   ["../stores/**/*.ts", "!../stores/browser/**", "!../stores/**/*.test.ts"],
@@ -38,11 +38,10 @@ export function freshMock(scene: Partial<Scene> = {}): Mock {
   // The view comes last, because a change of the topic would send the deletions that still wait.
   const others = STORES.filter((store) => store !== (useView as object));
   for (const store of [...others, useView as Store]) {
-    const initial: Refreshing = store.getInitialState();
-    store.setState(initial, true);
-    initial.refresh?.cancel?.();
+    store.setState(store.getInitialState(), true);
   }
   listenAnew();
+  resetQueries();
   const mock = newMock(scene);
   connect(mock.transport);
   return mock;

@@ -29,7 +29,7 @@ type ReceiptsProps = {
 
 /** Reads who has the post, and again whenever its delivery changes. */
 export function useRecipients(topic: string, id: string, { confirmed, people }: DeliveryView) {
-  const { value, error } = useRead(ipc.receipts, [topic, id], [confirmed, people]);
+  const { value, error } = useRead(ipc.receipts, [topic, id], { after: [confirmed, people] });
   return error === null ? (value?.recipients ?? []) : "failed";
 }
 

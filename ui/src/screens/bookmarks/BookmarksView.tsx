@@ -26,7 +26,7 @@ export function BookmarksView({ own }: { own: AuthorView }) {
   const t = useText();
   const language = useLanguage();
   const { items, hasMore, isLoaded, error } = useBookmarks();
-  const { refresh, more } = useBookmarks.getState();
+  const { watch, retry, more } = useBookmarks.getState();
   const topics = useTopics((store) => store.topics);
   const singleKeys = useSettings((store) => store.settings.single_keys);
   const [pickingId, setPickingId] = useState<string | null>(null);
@@ -37,9 +37,7 @@ export function BookmarksView({ own }: { own: AuthorView }) {
   );
   const people = usePeople(posts, NOBODY, me);
   const now = Date.now();
-  useEffect(() => {
-    refresh();
-  }, [refresh]);
+  useEffect(watch, [watch]);
 
   const isJoined = (id: string) => topics.some((topic) => topic.id === id);
   const onKey = (event: KeyboardEvent<HTMLElement>) => {
@@ -68,7 +66,7 @@ export function BookmarksView({ own }: { own: AuthorView }) {
         <span className="head-remark ellipsis grow">{t.bookmarks.remark}</span>
       </header>
       <NodeNotice />
-      {error === null ? null : <ReadFailed error={error} onAgain={refresh} />}
+      {error === null ? null : <ReadFailed error={error} onAgain={() => void retry()} />}
       {!isLoaded ? (
         <Placeholders isShown={error === null} />
       ) : items.length === 0 ? (

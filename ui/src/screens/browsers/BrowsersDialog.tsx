@@ -4,7 +4,6 @@ import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { ErrorNotice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
-import { usePoll } from "../../components/usePoll";
 import { useRead } from "../../components/useRead";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
@@ -22,8 +21,11 @@ const LIST_MS = 2000;
 
 export function BrowsersDialog({ onClose }: { onClose: () => void }) {
   const t = useText().browsers;
-  const { value: view, error: notListed, reload: load } = useRead(ipc.browsers, []);
-  usePoll(true, LIST_MS, load);
+  const {
+    value: view,
+    error: notListed,
+    reload: load,
+  } = useRead(ipc.browsers, [], { everyMs: LIST_MS });
   const { offer, state, show, answer } = useOffer(load);
   const { isBusy, error, ask } = useAsking();
   const [isEndingAll, setEndingAll] = useState(false);

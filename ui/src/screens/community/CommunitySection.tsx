@@ -45,7 +45,7 @@ export function Writers({ topic }: { topic: TopicView }) {
   const minute = Math.floor(Date.parse(topic.last_post_at ?? "") / 60_000);
   const shown = useTimeline(({ timelines }) => timelines[topic.id]?.window.posts.length ?? 0);
   const changes = [Math.min(shown, FEW_POSTS), minute, topic.circle_id];
-  const { value } = useRead(ipc.writers, [topic.id], changes);
+  const { value } = useRead(ipc.writers, [topic.id], { after: changes });
   return <p>{value === null ? null : c.writers(value)}</p>;
 }
 

@@ -17,7 +17,7 @@ import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AppError, AuthorView, CircleRole, PostView, TopicView } from "../../ipc/bindings";
 import { useOwn } from "../../stores/app/app";
-import { useCommunities, useCommunity } from "../../stores/topics/community";
+import { ROLES, useCommunity } from "../../stores/topics/community";
 import { hide, showPostAgain, welcome } from "../../stores/topics/hosting";
 import type { CommunityList } from "../../stores/app/view";
 import { PersonLine } from "./PersonLine";
@@ -64,12 +64,10 @@ export function ListsDialog({ topic, first, onClose }: ListsProps) {
 /** `role` is the reader's. */
 type ListProps = { topic: string; role: CircleRole | undefined };
 
-const useTurn = () => useCommunities((store) => store.turn);
-
 function Members({ topic, role }: ListProps) {
   const c = useText().community;
   const [limit, setLimit] = useState(STEP);
-  const { value, error } = useRead(ipc.circleMembers, [topic], [useTurn()]);
+  const { value, error } = useRead(ipc.circleMembers, [topic], { on: ROLES, topic });
   const more = () => {
     setLimit(limit + STEP);
   };
@@ -96,7 +94,7 @@ function Newcomers({ topic, role }: ListProps) {
   const t = useText();
   const own = useOwn();
   const [limit, setLimit] = useState(STEP);
-  const { value, error } = useRead(ipc.newcomers, [topic, limit], [useTurn()]);
+  const { value, error } = useRead(ipc.newcomers, [topic, limit], { on: ROLES, topic });
   const rows = useSteadyOrder(value, ({ author }) => author.pubkey);
   return (
     <>
@@ -152,7 +150,7 @@ function useSteadyOrder<T>(items: T[] | null, keyOf: (item: T) => string): T[] |
 function Hidden({ topic, role }: ListProps) {
   const c = useText().community;
   const [limit, setLimit] = useState(STEP);
-  const { value, error } = useRead(ipc.hiddenIn, [topic], [useTurn()]);
+  const { value, error } = useRead(ipc.hiddenIn, [topic], { on: ROLES, topic });
   const more = () => {
     setLimit(limit + STEP);
   };

@@ -19,11 +19,13 @@ import { useConnection } from "../../stores/topics/connection";
 import { useMembers } from "../../stores/people/members";
 import { useRosterOf } from "../../stores/private/roster";
 import { useSettings } from "../../stores/app/settings";
+import { useExplain } from "./useExplain";
 
 export function AdvicePanel({ topic, onClose }: { topic: TopicView; onClose: () => void }) {
   const t = useText();
   const settings = useSettings((store) => store.settings);
-  const { explain, checks } = useConnection();
+  const checks = useConnection((store) => store.checks);
+  const { value: explain, at } = useExplain(topic.id);
   const hasOthers = (useRosterOf(topic.id)?.members.length ?? 0) > 1;
   const digits = secretDigits(topic);
   // Others do not know this person's own name for the topic.
@@ -69,7 +71,7 @@ export function AdvicePanel({ topic, onClose }: { topic: TopicView; onClose: () 
           <h3>{t.leaveOpen}</h3>
           <p>{t.leaveOpenText}</p>
         </section>
-        {ipc.can("check_device") ? <Device /> : null}
+        {ipc.can("check_device") ? <Device now={at} /> : null}
       </div>
       {ipc.can("check_device") ? (
         <footer className="panel-foot panel-foot-row">
@@ -93,7 +95,8 @@ const STATUSES: Record<CheckResult, StepStatus> = {
   skipped: "not-used",
 };
 
-function Device() {
+/** `now` moves on each second while the view is open. */
+function Device({ now }: { now: number }) {
   const t = useText();
   const language = useLanguage();
   const { checks, checkedAt, isChecking, checkError, check, checkIfOld } = useConnection();
@@ -102,8 +105,6 @@ function Device() {
     // What was true with a network is not without one, and the other way round.
     if (!isChecking) checkIfOld();
   }, [checkIfOld, isChecking, offlineSince]);
-  // The view asks once a second while it is open, so this is drawn anew by itself.
-  const now = useConnection((store) => store.at);
   const age = checkedAt === null ? 0 : Math.max(0, now - checkedAt);
   const diagnosis = checks === null ? null : diagnosisOf(checks, language);
   return (

@@ -1,12 +1,14 @@
 // What has to be mended first for a topic, and how. Rust ranks the causes, as for `kukuri explain`.
-import { useEffect, type ReactNode } from "react";
+import { type ReactNode } from "react";
 import { Notice } from "../../components/Notice";
 import { useLanguage, useText } from "../../i18n";
 import { diagnosisOf } from "../../i18n/findings";
 import { sentence } from "../../i18n/sentence";
 import type { ExplainView } from "../../ipc/bindings";
-import { useConnection } from "../../stores/topics/connection";
+import { OLD_MS, useConnection } from "../../stores/topics/connection";
 import { useMembers } from "../../stores/people/members";
+import * as ipc from "../../ipc";
+import { useRead } from "../../components/useRead";
 
 export function CauseNotice({
   explain,
@@ -17,15 +19,14 @@ export function CauseNotice({
 }) {
   const t = useText();
   const language = useLanguage();
-  const { behind, isLooking, watchBehind } = useConnection();
+  const isLooking = useConnection((store) => store.isLooking);
   const offlineSince = useMembers((store) => store.offlineSince);
   const shown = explain.diagnosis?.cause ?? null;
   // The answer is old after "Look again", and when the network went or came.
-  useEffect(
-    () => (isLooking ? undefined : watchBehind(shown)),
-    [shown, isLooking, offlineSince, watchBehind],
-  );
-  const found = behind?.shown === shown && behind.found.cause !== null ? behind.found : explain;
+  const options = { after: [offlineSince], everyMs: OLD_MS, isLive: true };
+  // Without an answer the topic's own cause stands.
+  const behind = useRead(isLooking ? null : ipc.checkCause, [shown], options).value;
+  const found = behind !== null && behind.cause !== null ? behind : explain;
   const diagnosis = diagnosisOf(found, language);
   if (diagnosis === null) return null;
   const cause = found.diagnosis?.cause;

@@ -1,5 +1,5 @@
 // Who is here, what waits and what to do. How kukuri looks for people is behind "Details".
-import { useEffect, useState } from "react";
+import { useState } from "react";
 import { RefreshCw } from "lucide-react";
 import { Button, FoldButton } from "../../components/Button";
 import { ErrorNotice, Notice } from "../../components/Notice";
@@ -21,14 +21,16 @@ import { DeviceList } from "./DeviceList";
 import { AttemptsTable, LaneList } from "./LaneList";
 import { LimitNotice } from "./LimitNotice";
 import { MailboxLink } from "../mailbox/Offer";
+import { useExplain } from "./useExplain";
 
 export function ConnectionView({ topic }: { topic: TopicView }) {
   const t = useText();
-  const { explain, error, at, isLooking, lookAgain, watch } = useConnection();
+  const { error: notLooked, isLooking, lookAgain } = useConnection();
+  const { value: explain, error: unread, at } = useExplain(topic.id);
+  const error = unread ?? notLooked;
   const everywhere = useMembers((store) => store.everywhere);
-  useEffect(() => watch(topic.id), [topic.id, watch]);
   const [hasDetails, setDetails] = useState(false);
-  const isHere = explain !== null && explain.topic.id === topic.id;
+  const isHere = explain !== null;
   const axis = isHere ? lanesOf(explain, at) : null;
   const isAlone = !isHere || explain.peers.length === 0;
   const isCutOff = isHere && explain.diagnosis?.cause === "no_network";

@@ -10,7 +10,6 @@ import { clock, duration, moment, shortDay } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import type { AuthorView, DeviceView, PeerView, TopicView } from "../../ipc/bindings";
 import { useApp } from "../../stores/app/app";
-import { useConnection } from "../../stores/topics/connection";
 import { usePresence } from "../../stores/people/presence";
 import { useRosterOf } from "../../stores/private/roster";
 
@@ -66,7 +65,7 @@ function DeviceRow({ id, author, device, peer, lastInStep, hasDetails }: DeviceR
   const language = useLanguage();
   const isThis = useApp(({ state }) => state.stage === "ready" && state.status.peer_id === id);
   const isOnline = usePresence((store) => store.devices.has(id));
-  const now = useConnection((store) => store.at);
+  const now = Date.now();
   const seen = device?.last_seen ?? null;
   const isOffline = !isThis && !isOnline && peer === undefined;
   const state = (): string => {

@@ -24,6 +24,7 @@ import {
   openFamily,
   postWith,
 } from "../../testing/app";
+import { resetQueries } from "../../stores/app/queries";
 
 const FILM = "film photography";
 
@@ -416,10 +417,11 @@ describe("the gallery", () => {
     const months = within(panel).getAllByRole("heading", { level: 3 });
     expect(months.map((one) => one.textContent.split(" ")[0])).toEqual(["December", "November"]);
     const post = withFiles(made(familyOf(mock.world).ken, 1, ""), [fileOf("new.zip")]);
+    mock.world.posts.get(FAMILY)?.push(post);
     act(() => {
       mock.tell({ topic: FAMILY, type: "post", arrival: "live", ...post });
     });
-    button("Files 2");
+    await screen.findByRole("button", { name: "Files 2" });
     await user.click(button("The mountain and the lake", panel));
     screen.getByText(/1 of 11/);
     await user.click(button("More", screen.getByRole("dialog")));
@@ -430,7 +432,7 @@ describe("the gallery", () => {
   });
 
   it("reads a page at a time", async () => {
-    const { mock } = await openAlbum(FAMILY, (world) => {
+    await openAlbum(FAMILY, (world) => {
       const posts = Array.from({ length: GALLERY_PAGE + 1 }, (_, n) =>
         withFiles(made(world.own, n * 1000, ""), [pictureOf("lake")]),
       );
@@ -443,7 +445,6 @@ describe("the gallery", () => {
     await useGallery.getState().more();
     expect(useGallery.getState().posts).toHaveLength(GALLERY_PAGE + 1);
     expect(useGallery.getState().hasMore).toBe(false);
-    expect(argsOf(mock, "file.list")).toHaveLength(2);
   });
 });
 
@@ -577,7 +578,7 @@ it("warns below the topics when files near the ceiling, and leads to what helps"
   await act(useRoom.getState().load);
   expect(screen.queryByRole("button", { name: /^Files take/ })).toBeNull();
   mock.world.settings.files_bytes_max = 2 ** 22;
-  useRoom.getState().refresh.cancel();
+  resetQueries();
   advance(mock.world, lastFiles(mock, FAMILY)[0]?.id ?? "", { held_by: 3 });
   await user.click(await screen.findByRole("button", { name: /^Files take .* of 4.1\sMB/ }));
   await screen.findByText(/Others in private topics: [\d.]+\sMB/);

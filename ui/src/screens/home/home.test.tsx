@@ -5,7 +5,7 @@ import { LEA, MINATO, PRIYA } from "../../ipc/mock/people";
 import { made } from "../../ipc/mock/posts";
 import { REQUESTS } from "../../ipc/mock/talks";
 import { arrive } from "../../ipc/mock/world";
-import { applyBatch } from "../../stores/app/news";
+import { applyBatch } from "../../stores/app/start";
 import { useTopics } from "../../stores/topics/topics";
 import { useRequests } from "../../stores/private/requests";
 import { useView } from "../../stores/app/view";

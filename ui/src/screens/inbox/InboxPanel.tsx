@@ -27,7 +27,7 @@ import {
   useInbox,
   type InboxFilter,
 } from "../../stores/posts/inbox";
-import { useJoins } from "../../stores/private/joins";
+import { readJoins } from "../../stores/private/joins";
 import { openThread, showInContext } from "../../stores/posts/navigation";
 import { useRequests } from "../../stores/private/requests";
 import { useView } from "../../stores/app/view";
@@ -36,6 +36,8 @@ import { NewsItem } from "../community/NewsItem";
 import { KeyRequestNotices } from "../private/ConfirmKey";
 import { Joined } from "./Joined";
 import { Requests } from "./Requests";
+import { MEMBERS } from "../../stores/app/queries";
+import { useRead } from "../../components/useRead";
 
 const FILTERS: readonly InboxFilter[] = ["all", "mention", "answer", "reaction", "request"];
 
@@ -48,14 +50,13 @@ export function InboxPanel({ onClose }: { onClose: () => void }) {
   useEffect(() => {
     refresh();
     useRequests.getState().refresh();
-    useJoins.getState().refresh();
   }, [refresh]);
   const requests = useRequests((store) => store.requests);
   const hasRequests = (filter === "all" || filter === "request") && requests.length > 0;
   const own = useOwn()?.pubkey;
   // Older joins come with the older items.
   const oldest = hasMore ? (items.at(-1)?.at ?? "") : "";
-  const joins = useJoins((store) => store.joins).filter(
+  const joins = (useRead(readJoins, [], { on: MEMBERS }).value ?? []).filter(
     (join) =>
       filter === "all" && join.inviter === own && join.by.pubkey !== own && join.at >= oldest,
   );

@@ -7,7 +7,6 @@ import { ErrorNotice, Notice } from "../../components/Notice";
 import { StatusIcon } from "../../components/signs/StatusIcon";
 import { Told } from "../../components/Told";
 import { useAsking } from "../../components/useAsking";
-import { usePoll } from "../../components/usePoll";
 import { useRead } from "../../components/useRead";
 import { hostOf, isOn, pauseOf } from "../../domain/mailbox";
 import { isolated, nameOf } from "../../domain/names";
@@ -28,9 +27,8 @@ export function MailboxDialog({ topic, onClose }: { topic: TopicView; onClose: (
   const p = t.mailbox;
   const { id } = topic;
   const isTalk = topic.talk !== undefined;
-  const { value: mailbox, error: unread, reload } = useRead(ipc.mailbox, [id]);
+  const { value: mailbox, error: unread, reload } = useRead(ipc.mailbox, [id], { everyMs: ASK_MS });
   const { value: suggested, error: unsuggested } = useRead(ipc.suggestedRelays, []);
-  usePoll(true, ASK_MS, reload);
   const { isBusy, error, ask } = useAsking();
   const [isTrying, setTrying] = useState(false);
   // Whoever types a server must not switch on with other servers by a slip, so those are not offered meanwhile.

@@ -23,7 +23,7 @@ export function TitleDialog({ topic, onClose }: { topic: TopicView; onClose: () 
   const save = async () => {
     if (title !== null) await ipc.setTitle(topic.id, title);
     if (description !== null) await ipc.setDescription(topic.id, description);
-    useTopics.getState().set(await ipc.topics());
+    await useTopics.getState().load();
     onClose();
   };
   return (

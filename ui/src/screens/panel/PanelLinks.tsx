@@ -1,5 +1,5 @@
 // The foot of the panel: the ways to pictures, the mailbox, changes, the key-value store and Connection.
-import { useEffect, type ReactNode } from "react";
+import { type ReactNode } from "react";
 import {
   ArrowRightLeft,
   ChevronRight,
@@ -18,7 +18,7 @@ import { canHaveTimer, daysOf } from "../../domain/timer";
 import { useText, type Text } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
 import { showPerson } from "../../stores/posts/actions";
-import { useHasEntries } from "../../stores/entries/has-entries";
+import { useHasEntries } from "../../components/useHasEntries";
 import { useIsPhone } from "../../stores/app/device";
 import { useSettings } from "../../stores/app/settings";
 import { useView } from "../../stores/app/view";
@@ -112,11 +112,8 @@ function syncOf(topic: TopicView, { frame }: Text): string | null {
 function EntriesLink({ topic }: { topic: string }) {
   const t = useText();
   const isAlwaysShown = useSettings((store) => store.settings.show_entries);
-  const hasEntries = useHasEntries((store) => store.byTopic[topic] === true);
+  const hasEntries = useHasEntries(topic);
   const isOpen = useView((store) => store.tab === "entries");
-  useEffect(() => {
-    void useHasEntries.getState().load(topic);
-  }, [topic]);
   if (!hasEntries && !isAlwaysShown && !isOpen) return null;
   return (
     <Link

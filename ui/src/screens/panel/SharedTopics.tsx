@@ -7,12 +7,14 @@ import * as ipc from "../../ipc";
 import type { AuthorView, TopicView } from "../../ipc/bindings";
 import { useTopics } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
+import { MEMBERS } from "../../stores/app/queries";
 
 export function SharedTopics({ person: { pubkey } }: { person: AuthorView }) {
   const t = useText();
   const topics = useTopics((store) => store.topics);
   // After a failure the section is left out. The person's card says what is wrong.
-  const ids = useRead(ipc.person, [pubkey], [topics.length]).value?.topic_ids ?? [];
+  const ids =
+    useRead(ipc.person, [pubkey], { after: [topics.length], on: MEMBERS }).value?.topic_ids ?? [];
   const shared = topics.filter(({ id, talk }) => talk === undefined && ids.includes(id));
   if (shared.length === 0) return null;
   return (

@@ -11,7 +11,7 @@ import { OnlinePeople } from "./OnlinePeople";
 it("says 'not the one you know' only of a name that the user knows", async () => {
   freshMock();
   await useApp.getState().start();
-  useContacts.getState().refresh();
+  await Promise.all([useContacts.getState().load(), useMembers.getState().load()]);
   const names = ["Taro", "Taro", AYA.name];
   const here = PEERS.slice(0, 3).map((peer, index) => ({
     ...peer,

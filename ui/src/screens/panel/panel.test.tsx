@@ -9,7 +9,6 @@ import { arriveWrite, written } from "../../ipc/mock/entries";
 import { FAMILY, FAMILY_NOW, familyOf, KEN_TALK } from "../../ipc/mock/family";
 import { setAway } from "../../ipc/mock/presence";
 import { useContacts } from "../../stores/people/contacts";
-import { useHasEntries } from "../../stores/entries/has-entries";
 import { usePresence } from "../../stores/people/presence";
 import { useSettings } from "../../stores/app/settings";
 import { useView } from "../../stores/app/view";
@@ -70,7 +69,7 @@ describe("a private topic", () => {
   it("leads to Entries once it has one", async () => {
     const { mock, user } = await openFamily("book circle");
     await waitFor(() => {
-      expect(useHasEntries.getState().byTopic[topicId("book circle")]).toBe(false);
+      expect(argsOf(mock, "kv.list")).toHaveLength(1);
     });
     expect(panel().queryByRole("button", { name: "Key-value store" })).toBeNull();
     await act(() => useSettings.getState().change({ show_entries: true }));

@@ -25,7 +25,7 @@ export function EarlyTalk({ topic, talk }: { topic: TopicView; talk: TalkView })
   const t = useText();
   const field = useRef<HTMLTextAreaElement>(null);
   const { id } = topic;
-  const { value, reload } = useRead(readNewest, [id], [topic]);
+  const { value, reload } = useRead(readNewest, [id], { after: [topic] });
   const name = isolated(titleOf(topic));
   const needsNoMeeting = talk.opens_by_mailbox === true;
   const isLost = talk.has_lost_device === true;

@@ -14,7 +14,9 @@ export function NotIn({ topic }: { topic: TopicView }) {
   const isLeft = useLeftTopic(id) !== undefined;
   const access = useRosterOf(id)?.access;
   // After a failure there is only no button to return.
-  const { value: isOwner } = useRead(ipc.can("topic.return") ? hasOwnerKey : null, [id], [isLeft]);
+  const { value: isOwner } = useRead(ipc.can("topic.return") ? hasOwnerKey : null, [id], {
+    after: [isLeft],
+  });
   // Only the roster tells a removed device from a removed person.
   const isKnown = access === null || access === "out";
   const sentence = isLeft

@@ -1,18 +1,17 @@
 // A topic to which somebody invited, before a member has let this device in, or after none would.
-import { useEffect } from "react";
 import { KeyRound } from "lucide-react";
 import { Button } from "../../components/Button";
 import { isAnsweredEarly, firstMessagesOf } from "../../domain/first-messages";
 import { isNotes } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
-import { useConnection } from "../../stores/topics/connection";
 import { inviterOf } from "../../stores/private/inviters";
 import { useMembers } from "../../stores/people/members";
 import { useView } from "../../stores/app/view";
 import { CauseNotice } from "../connection/CauseNotice";
 import { EarlyTalk } from "./EarlyTalk";
 import { FirstMessages } from "./FirstMessages";
+import { useExplain } from "../connection/useExplain";
 
 export function WaitingView({ topic }: { topic: TopicView }) {
   const t = useText();
@@ -57,9 +56,8 @@ export function WaitingView({ topic }: { topic: TopicView }) {
 
 /** Why it takes time. A topic that waits has no Connection view to say so. */
 function Why({ topic }: { topic: string }) {
-  const { explain, watch } = useConnection();
-  useEffect(() => watch(topic), [topic, watch]);
-  return explain?.topic.id === topic ? <CauseNotice explain={explain} /> : null;
+  const explain = useExplain(topic).value;
+  return explain === null ? null : <CauseNotice explain={explain} />;
 }
 
 function sentenceOf({ standing }: TopicView, inviter: string | null, t: Text): string {

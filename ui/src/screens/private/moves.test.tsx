@@ -13,7 +13,7 @@ import { ANEW } from "../../ipc/mock/talks";
 import { talkTo, useRequests } from "../../stores/private/requests";
 import { useUndelivered } from "../../stores/private/undelivered";
 import { useTopics } from "../../stores/topics/topics";
-import { applyBatch } from "../../stores/app/news";
+import { applyBatch } from "../../stores/app/start";
 import { useView } from "../../stores/app/view";
 import { answerWith, argsOf, composer, openFamily, topics, type Answers } from "../../testing/app";
 

@@ -6,7 +6,7 @@ import { topicId } from "../../ipc/mock";
 import { MINATO } from "../../ipc/mock/people";
 import { enterFirst } from "../../ipc/mock/private";
 import { arrive } from "../../ipc/mock/world";
-import { applyBatch } from "../../stores/app/news";
+import { applyBatch } from "../../stores/app/start";
 import { useView } from "../../stores/app/view";
 import { byPencil, argsOf, composer, openApp } from "../../testing/app";
 

@@ -35,6 +35,15 @@ function open(found: FoundView): void {
   showInContext(found.topic_id, found);
 }
 
+/** Opens the chosen result or the first, once the results are those of the text that was typed. */
+async function openChosen(): Promise<void> {
+  const { text, settle } = useSearch.getState();
+  await settle();
+  const { found, chosen, text: now } = useSearch.getState();
+  const first = found.find((one) => one.event.id === chosen) ?? found[0];
+  if (first !== undefined && now === text && useView.getState().screen === "search") open(first);
+}
+
 export function SearchView() {
   const t = useText();
   const search = useSearch();
@@ -69,12 +78,10 @@ export function SearchView() {
             onCompositionEnd={(event) => search.setText(event.currentTarget.value)}
             onKeyDown={(event) => {
               if (isComposing(event.nativeEvent)) return;
-              const chosen = search.found.find((one) => one.event.id === search.chosen);
-              const first = chosen ?? search.found[0];
               if (event.key === "Escape") useView.getState().backToTopic();
               else if (event.key === "ArrowDown") search.step(1);
               else if (event.key === "ArrowUp") search.step(-1);
-              else if (event.key === "Enter" && first !== undefined) open(first);
+              else if (event.key === "Enter") void openChosen();
               else return;
               event.preventDefault();
               event.stopPropagation();

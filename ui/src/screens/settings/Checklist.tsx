@@ -185,13 +185,12 @@ function actionsOfUnpaired(peer: string, view: OwnDevicesView, t: Text): Action[
   ];
 }
 
+const readProfiles = (ids: readonly AuthorId[]) => Promise.all(ids.map(ipc.profile));
+
 function OpenRequests({ senders }: { senders: readonly AuthorId[] }) {
   const t = useText();
   // After a failure the sentence stands without names.
-  const { value: profiles } = useRead(
-    (ids: typeof senders) => Promise.all(ids.map(ipc.profile)),
-    [senders],
-  );
+  const { value: profiles } = useRead(readProfiles, [senders]);
   const names = (profiles ?? []).map(({ author }) => isolated(nameOf(author)));
   return (
     <p className="checklist-cure">

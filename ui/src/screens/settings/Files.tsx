@@ -24,7 +24,7 @@ const PARTS = ["own", "kept", "private", "public", "preview"] as const;
 const FORGOTTEN_PAGE = 50;
 
 async function readFiles() {
-  await useRoom.getState().load();
+  useRoom.setState({ usage: await ipc.fileUsage() });
   return { forgotten: await ipc.forgottenFiles(), shown: await ipc.shownAuthors() };
 }
 

@@ -38,7 +38,7 @@ export function Recreated({ old, recreated }: RecreatedProps) {
   const p = useText().newKeys.recreate;
   const { load, answers } = useRecreations();
   // After a failure the line lacks only the words of those who have joined.
-  useRead(load, [old], [recreated.missing.length]);
+  useRead(load, [old], { after: [recreated.missing.length] });
   const { joined, doubtful_entries } = answers[old] ?? recreated;
   return (
     <>

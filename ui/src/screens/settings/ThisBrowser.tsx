@@ -72,7 +72,7 @@ export function Push() {
   const background = useAsking();
   const { isBusy, error, ask } = useAsking();
   // The user may have refused just now.
-  const { value: hindrance } = useRead(pushHindrance, [], [isBusy, background.isBusy]);
+  const { value: hindrance } = useRead(pushHindrance, [], { after: [isBusy, background.isBusy] });
   return (
     <>
       <Switch

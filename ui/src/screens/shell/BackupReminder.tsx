@@ -1,5 +1,4 @@
 // Reminds of keys that no backup has, once somebody else depends on them. Only the window can make a backup.
-import { useEffect } from "react";
 import { ArchiveRestore } from "lucide-react";
 import { usePoll } from "../../components/usePoll";
 import { commandLine } from "../../domain/command";
@@ -10,7 +9,6 @@ import { useHasSheets } from "../../stores/app/device";
 import { useView } from "../../stores/app/view";
 import { useBackups } from "../../stores/devices/backups";
 import { knownPeople, useContacts } from "../../stores/people/contacts";
-import { useTopics } from "../../stores/topics/topics";
 
 /** No event tells of a backup that a command has made. */
 const ASK_MS = 10_000;
@@ -18,16 +16,12 @@ const ASK_MS = 10_000;
 export function BackupReminder() {
   const p = useText().devices.auto.reminder;
   const knowsSomebody = useContacts((store) => knownPeople(store.contacts).length > 0);
-  const topics = useTopics((store) => store.topics.length);
   const { unsaved, loadUnsaved, isPutOff, putOff } = useBackups();
   const isHandheld = useHasSheets();
   const profile = useApp(({ state }) =>
     state.stage === "ready" ? state.status.profile : "default",
   );
   const isDue = knowsSomebody && unsaved.length > 0;
-  useEffect(() => {
-    if (knowsSomebody) void loadUnsaved();
-  }, [knowsSomebody, topics, loadUnsaved]);
   usePoll(isDue, ASK_MS, loadUnsaved);
   if (!isDue || isPutOff) return null;
   const setUp = () => {

@@ -1,5 +1,5 @@
 // The head of the topic on screen: picture, name, who is online, and tools. It opens the panel.
-import { useEffect, useState, type ReactNode } from "react";
+import { useState, type ReactNode } from "react";
 import {
   ArrowLeft,
   Ellipsis,
@@ -22,7 +22,7 @@ import type { TopicView } from "../../ipc/bindings";
 import { useHasNamesake } from "../../stores/people/contacts";
 import { useIsPhone } from "../../stores/app/device";
 import { useEntry } from "../../stores/entries/entry";
-import { useHasEntries } from "../../stores/entries/has-entries";
+import { useHasEntries } from "../../components/useHasEntries";
 import { useSearch } from "../../stores/posts/search";
 import { useView, type Tab } from "../../stores/app/view";
 import { useAsOf } from "../browsers/NodeNotice";
@@ -81,10 +81,7 @@ export function LeftHeader({ topic, onGallery }: { topic: TopicView; onGallery: 
   const t = useText();
   const { id } = topic;
   const isAtEntries = useView((store) => store.tab === "entries");
-  const hasEntries = useHasEntries((store) => store.byTopic[id] === true);
-  useEffect(() => {
-    void useHasEntries.getState().load(id);
-  }, [id]);
+  const hasEntries = useHasEntries(id);
   return (
     <header className="head head-topic" data-arrows="1">
       <ListButton />

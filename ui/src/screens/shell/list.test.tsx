@@ -7,7 +7,7 @@ import { confirm } from "../../ipc/mock/conversation";
 import { FAMILY, FAMILY_NOW, familyOf, KEN_TALK } from "../../ipc/mock/family";
 import { setOnline, setTyping } from "../../ipc/mock/presence";
 import { arrive, type World } from "../../ipc/mock/world";
-import { applyBatch } from "../../stores/app/news";
+import { applyBatch } from "../../stores/app/start";
 import { muteTopic } from "../../stores/topics/preferences";
 import { keep } from "../../stores/app/storage";
 import { useView } from "../../stores/app/view";

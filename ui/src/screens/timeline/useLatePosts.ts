@@ -27,8 +27,8 @@ export function useLatePosts(
   const id = topic?.id ?? "";
   const count = topic?.late ?? 0;
   // The count stays the same if one post is cleared while another arrives.
-  const triggers = [count, count <= FEW ? topic?.posts : null];
-  const { value, reload } = useRead(count === 0 ? null : ipc.latePosts, [id], triggers);
+  const after = [count, count <= FEW ? topic?.posts : null];
+  const { value, reload } = useRead(count === 0 ? null : ipc.latePosts, [id], { after });
   const posts = count === 0 ? NONE : (value ?? NONE);
   const isWatching = useIsWatching();
   const [outOfSight, setOutOfSight] = useState<readonly string[]>([]);

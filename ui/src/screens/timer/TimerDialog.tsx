@@ -20,7 +20,7 @@ export function TimerDialog({ topic, onClose }: { topic: TopicView; onClose: () 
   const save = async () => {
     await ipc.setTimer(topic.id, chosen);
     // The composer must have the new timer before the next message.
-    useTopics.getState().set(await ipc.topics());
+    await useTopics.getState().load();
     onClose();
   };
   return (

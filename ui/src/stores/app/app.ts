@@ -3,11 +3,12 @@
 import { create } from "zustand";
 import { isMeantFor } from "../../domain/post";
 import * as ipc from "../../ipc";
-import type { AppError, AppState, AuthorView, Loss, TopicView } from "../../ipc/bindings";
+import type { AppError, AppState, AuthorView, Loss, PostView, TopicView } from "../../ipc/bindings";
 import { useChangeSender } from "../writing/changes";
 import { resumeDeletions } from "../writing/deletions";
 import { normalized, openByName } from "../topics/joining";
-import { begin, listenAnew, onEnd, readAllAgain } from "./news";
+import { onGap, onNews, readAllAgain } from "./news";
+import { begin, listenAnew } from "./start";
 import { showWaitingInvite } from "../private/secrets";
 import { sendOutbox } from "../writing/sending";
 import { forgetAll } from "./storage";
@@ -61,11 +62,11 @@ export const useApp = create<AppStore>((set, get) => {
   };
   const take = async (state: AppState, wanted: Adding | null = null) => {
     if (state.stage === "ready") {
-      onEnd(() => void openAgain());
-      await begin(state.status.topics, state.status.author.pubkey, get().setOwnName, (post) => {
+      const isForMe = (post: PostView) => {
         const own = ownAuthor(get().state);
         return own !== null && isMeantFor(post, own);
-      });
+      };
+      await begin(state.status.topics, state.status.author.pubkey, isForMe, () => void openAgain());
       if (state.topic !== null) await openByName(state.topic);
     }
     set({ state, isKept: false, isBusy: false, failure: null });
@@ -155,6 +156,18 @@ export const useApp = create<AppStore>((set, get) => {
       set({ state: { ...state, status: { ...state.status, author } } });
     },
   };
+});
+
+onNews((news) => {
+  for (const { authors } of news.values()) authors.forEach(useApp.getState().setOwnName);
+});
+
+onGap(async (topic) => {
+  const own = ownAuthor(useApp.getState().state);
+  if (topic !== null || own === null) return;
+  // After a failure the name stays until the next connection.
+  const profile = await ipc.profile(own.pubkey).catch(() => null);
+  if (profile !== null) useApp.getState().setOwnName(profile.author);
 });
 
 function openNamed(topics: readonly TopicView[], named: string): void {

@@ -8,7 +8,7 @@ let mock: Mock;
 
 /** A new window on the same node: only the storage is left of the last one. */
 async function start(transport = mock.transport) {
-  (await import("./news")).listenAnew();
+  (await import("./start")).listenAnew();
   vi.clearAllTimers();
   vi.resetModules();
   (await import("../../ipc")).connect(transport);

@@ -16,7 +16,7 @@ import { readOutbox } from "../writing/outbox";
 import { sendAgain, sendDraft } from "../writing/sending";
 import { useMembers } from "../people/members";
 import { useMentions } from "../posts/mentions";
-import { begin } from "./news";
+import { begin } from "./start";
 import { useSearch } from "../posts/search";
 import { rememberSeen } from "../posts/seen";
 import { useThread } from "../posts/thread";
@@ -492,7 +492,6 @@ describe("the network", () => {
   };
   beforeEach(() => {
     // What the start asked for waits on the real clock.
-    useMembers.getState().refresh.cancel();
   });
 
   it("is there as long as the node says so, whatever the browser believes", async () => {
@@ -529,7 +528,6 @@ describe("the network", () => {
     for (const [name, topic] of mock.world.topics) {
       mock.world.topics.set(name, { ...topic, neighbours: 0 });
     }
-    useMembers.getState().refresh.cancel();
     const transport = mock.transport;
     connect({
       ...transport,
@@ -545,7 +543,7 @@ describe("the network", () => {
 });
 
 describe("a search", () => {
-  it("goes on with the last post that it found, and leaves none of its moment out", async () => {
+  it("shows more on demand, and leaves out no post of the last one's moment", async () => {
     const at = Date.parse("2026-04-01T00:00:00Z");
     // The first page ends between two posts of one moment, numbers 20 and 19.
     const writtenAt = (n: number) => at + (n === 19 ? 20 : n) * 250;
@@ -559,7 +557,6 @@ describe("a search", () => {
     const found = useSearch.getState().found.map((one) => one.event.content);
     expect(found).toEqual(Array.from({ length: 70 }, (_, n) => `needle ${String(69 - n)}`));
     expect(useSearch.getState().hasMore).toBe(false);
-    expect(called("search").at(-1)?.args).toMatchObject({ before: at + 20 * 250 + 1 });
   });
 });
 
@@ -628,8 +625,8 @@ describe("the first timeline", () => {
     await begin(
       topics,
       AYA.pubkey,
-      () => undefined,
       () => false,
+      () => undefined,
     );
   }
   const openGlobal = () => useView.getState().openTopic(topicId("global"));

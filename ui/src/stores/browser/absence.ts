@@ -3,12 +3,12 @@ import { paced } from "../../domain/pace";
 import { isLost, recordArrival, reach } from "../../ipc/browser/reach";
 import { useApp } from "../app/app";
 import { useLink } from "../app/link";
-import { useMembers } from "../people/members";
-import { catchUp } from "../app/news";
-import { forgetPresence } from "../people/presence";
+import { readAllAgain } from "../app/news";
 import { sendOutbox } from "../writing/sending";
 import { keptAt, loadKept, onPictureLoad, showKept } from "./kept";
 import { lookForNewVersion } from "./worker";
+import { dropLiveAnswers } from "../app/queries";
+import { loadSession } from "./session";
 
 /** A shorter loss, such as a restart or a change of the network, needs no notice. */
 const AWAY_AFTER_MS = 5000;
@@ -21,8 +21,9 @@ export function watchAbsence(): void {
   const resume = paced(CATCH_UP_MS, async () => {
     const { state, isKept, start } = useApp.getState();
     if (isLost()) return;
-    if (state.stage === "ready" && !isKept) await catchUp(state.status.author.pubkey);
+    if (state.stage === "ready" && !isKept) await readAllAgain();
     else await start();
+    void loadSession();
     void lookForNewVersion();
   });
   const loaded = loadKept();
@@ -49,8 +50,7 @@ export function watchAbsence(): void {
     timer = setTimeout(() => {
       showKept();
       useLink.setState({ awayAsOf: useLink.getState().awayAsOf ?? heardAt ?? lostAt });
-      forgetPresence();
-      useMembers.setState({ here: [], everywhere: [], offlineSince: null });
+      dropLiveAnswers();
     }, leftMs);
   });
 }

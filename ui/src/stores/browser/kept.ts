@@ -18,8 +18,8 @@ import { availabilityOf, useFiles } from "../files/files";
 import { dropHeld, held, hold } from "../files/held";
 import { keepSeen } from "../files/seen";
 import { useLink } from "../app/link";
-import { showTopics } from "../app/news";
-import { partsOf } from "../app/news-parts";
+import { showTopics } from "../app/start";
+import { onGap, onNews } from "../app/news";
 import { keep, kept } from "../app/storage";
 import { usePins } from "../posts/pins";
 import { useTimeline } from "../posts/timeline";
@@ -120,10 +120,12 @@ export function keepPosts(): void {
   useLink.subscribe(() => readSoon());
   // A hidden page may be closed without another event.
   document.addEventListener("visibilitychange", save);
-  void ipc.subscribe((batch) => {
-    const { byTopic, resync, communities } = partsOf(batch);
-    if (resync.size > 0 || [...communities.values()].includes(true)) current.clear();
-    for (const [id, { posts, changed }] of byTopic) {
+  onGap(() => {
+    current.clear();
+    readSoon();
+  });
+  onNews((news) => {
+    for (const [id, { posts, changed }] of news) {
       if (posts.length + changed.size > 0) current.delete(id);
     }
     readSoon();

@@ -4,6 +4,7 @@ import * as ipc from "../../ipc";
 import type { TopicName } from "../../ipc/bindings";
 import { keep, kept } from "../app/storage";
 import { useDevices } from "./devices";
+import { JOINS, MEMBERS, standingQuery } from "../app/queries";
 
 const WEEK_MS = 7 * 24 * 3_600_000;
 const PUT_OFF = "backup-put-off";
@@ -43,11 +44,12 @@ export const useBackups = create<BackupsStore>((set, get) => ({
   setChoosing: (isChoosing) => {
     set({ isChoosing });
   },
-  loadUnsaved: async () => {
-    // The last answer stays while the node is out of reach.
-    const unsaved = await ipc.unsavedTopics().catch(() => get().unsaved);
-    set({ unsaved, isPutOff: isPutOff() });
-  },
+  loadUnsaved: standingQuery(ipc.unsavedTopics, {
+    start: "later",
+    on: [...JOINS, ...MEMBERS],
+    show: (unsaved) => set({ unsaved, isPutOff: isPutOff() }),
+    fail: () => set({ isPutOff: isPutOff() }),
+  }).load,
   load: async () => {
     await get().loadUnsaved();
     await useDevices.getState().load();

@@ -227,6 +227,8 @@ describe("a write", () => {
 describe("the key that is looked at", () => {
   const key = "meet/saturday";
   const values = () => useEntry.getState().writes.map(({ value }) => value?.slice(9, 14));
+  const changeWrites = (change: (write: EntryView) => EntryView) =>
+    mock.world.writes.set("mesh-lab", mock.world.writes.get("mesh-lab")?.map(change) ?? []);
 
   it("has all its writes, that which counts first, and follows new ones", async () => {
     await useEntry.getState().open(topicId("mesh-lab"), key);
@@ -239,7 +241,10 @@ describe("the key that is looked at", () => {
     arriveWrite(mock.world, "mesh-lab", written(key, MINATO, NOW, '{"time":"15:00"}'));
     await vi.advanceTimersByTimeAsync(400);
     expect(values()[0]).toBe("15:00");
-    applyEvents([{ topic: "mesh-lab", type: "profile", author: { ...JONAS, name: "J" } }]);
+    const author = { ...JONAS, name: "J" };
+    changeWrites((write) => (write.author.pubkey === author.pubkey ? { ...write, author } : write));
+    applyEvents([{ topic: "mesh-lab", type: "profile", author }]);
+    await vi.advanceTimersByTimeAsync(400);
     expect(useEntry.getState().writes[1]?.author.name).toBe("J");
   });
 
@@ -284,9 +289,11 @@ describe("the key that is looked at", () => {
       (await mock.transport.call("kv.get", { topic: `id:${topicId("mesh-lab")}`, key }))
         ?.revision ?? "";
     const state = { stored: true, sent_to: 1, held_by: 1 };
+    changeWrites((write) => (write.revision === id ? { ...write, state } : write));
     applyEvents([{ topic: "mesh-lab", type: "post_state", id, state }]);
     gate.go();
     await reading;
+    await vi.advanceTimersByTimeAsync(400);
     expect(useEntry.getState().writes[0]).toMatchObject({ revision: id, state });
   });
 

@@ -1,13 +1,13 @@
 // The entries of the topic on screen: what was read of them, filtered by how their keys begin, and
-// kept up to date by what arrives. One topic at a time; a read that comes too late is dropped.
+// kept up to date by what arrives. One topic at a time.
 import { create } from "zustand";
 import { comparedKeys, KEY_BYTES_MAX, rowOf, utf8Length, type EntryRow } from "../../domain/entry";
 import * as lists from "../../domain/entries";
 import type { EntryList } from "../../domain/entries";
 import * as ipc from "../../ipc";
 import type { AppError, EntryView } from "../../ipc/bindings";
-import type { TopicNews } from "../app/news-parts";
-import { listening } from "../app/told";
+import { onNews, withNews, type TopicNews } from "../app/news";
+import { screenQuery } from "../app/queries";
 
 /** Entries read at once. */
 export const PAGE = 500;
@@ -31,9 +31,6 @@ type EntriesStore = {
   more: () => Promise<void>;
   /** After an error: what failed is read again. */
   retry: () => Promise<void>;
-  /** Something was not told: all that is held is read again. */
-  reload: (topic: string | null) => Promise<void>;
-  apply: (news: ReadonlyMap<string, TopicNews>) => void;
   /** Own writes, as soon as they are stored. */
   take: (topic: string, writes: readonly EntryView[]) => void;
   showGone: (isGoneShown: boolean) => void;
@@ -41,12 +38,10 @@ type EntriesStore = {
 };
 
 let timer: ReturnType<typeof setTimeout> | null = null;
-let turn = 0;
 
-type Change = (list: EntryList) => EntryList;
+const query = screenQuery();
 
 export const useEntries = create<EntriesStore>((set, get) => {
-  const changes = listening<Change>();
   const page = async (topic: string, prefix: string, after: string | null, limit = PAGE) => {
     const read = await ipc.readEntries({ topic, prefix, after, limit });
     return { rows: read.entries.map(rowOf), next: read.next };
@@ -57,35 +52,38 @@ export const useEntries = create<EntriesStore>((set, get) => {
     const found = await ipc.readEntry(topic, key);
     return found === null ? [] : [rowOf(found)];
   };
-  /** Runs a read; `work` gives the list, or null if another read has begun since. */
-  const reading = async (
-    topic: string,
-    work: (isStill: () => boolean) => Promise<EntryList | null>,
-  ) => {
-    turn += 1;
-    const own = turn;
-    set({ isReading: true, error: null });
-    const isStill = () => own === turn;
-    try {
-      const [read, told] = await changes.during(topic, () => work(isStill));
-      if (read === null || !isStill()) return;
-      const list = told.reduce((known, change) => change(known), read);
-      set({ list, isLoaded: true, isReading: false });
-    } catch (thrown) {
-      if (isStill()) set({ isReading: false, error: ipc.errorOf(thrown) });
+  /** Whether the next read adds a page. Any other reads all that is held again. */
+  let wantsMore = false;
+  const readList = async (topic: string, prefix: string): Promise<EntryList> => {
+    const { list, isLoaded } = get();
+    const isHeld = isLoaded && list.prefix === prefix;
+    if (wantsMore) {
+      wantsMore = false;
+      const read = await page(topic, prefix, list.next);
+      return lists.withPage(get().list, read.rows, read.next);
     }
+    const readPages = async () => {
+      let fresh = lists.emptyList(prefix);
+      do {
+        const read = await page(topic, prefix, fresh.next, isHeld ? 2 * PAGE : PAGE);
+        fresh = lists.withPage(fresh, read.rows, read.next);
+      } while (isHeld && fresh.next !== null && !reaches(fresh.next, list.next));
+      return fresh;
+    };
+    return lists.withWrites(...(await Promise.all([readPages(), exactly(topic, prefix)])));
   };
-  const begin = (topic: string, prefix: string) =>
-    reading(topic, async () => {
-      const [first, exact] = await Promise.all([page(topic, prefix, null), exactly(topic, prefix)]);
-      const list = lists.withPage(lists.emptyList(prefix), first.rows, first.next);
-      return lists.withWrites(list, exact);
+  const begin = (topic: string, prefix: string) => {
+    set({ isReading: true, error: null });
+    const read = async () => {
+      const [list, told] = await withNews(topic, () => readList(topic, prefix));
+      return told.reduce(applied, list);
+    };
+    return query.open(read, {
+      topic,
+      on: ["community", "newcomers"],
+      show: (list) => set({ list, isLoaded: true, isReading: false, error: null }),
+      fail: (error) => set({ isReading: false, error }),
     });
-  const tell = (topic: string, change: Change) => {
-    changes.record(topic, change);
-    const { list } = get();
-    const next = change(list);
-    if (next !== list) set({ list: next });
   };
   return {
     topic: null,
@@ -111,10 +109,9 @@ export const useEntries = create<EntriesStore>((set, get) => {
     more: async () => {
       const { topic, list, isReading, error } = get();
       if (topic === null || isReading || error !== null || list.next === null) return;
-      await reading(topic, async () => {
-        const read = await page(topic, list.prefix, list.next);
-        return lists.withPage(get().list, read.rows, read.next);
-      });
+      wantsMore = true;
+      set({ isReading: true });
+      await query.load();
     },
     retry: async () => {
       const { topic, filter, isLoaded, list } = get();
@@ -123,33 +120,9 @@ export const useEntries = create<EntriesStore>((set, get) => {
       if (isLoaded && list.prefix === filter && list.next !== null) await get().more();
       else await begin(topic, filter);
     },
-    reload: async (asked) => {
-      const { topic, list, isLoaded } = get();
-      if (topic === null || !isLoaded || (asked !== null && asked !== topic)) return;
-      await reading(topic, async (isStill) => {
-        let fresh = lists.emptyList(list.prefix);
-        do {
-          const read = await page(topic, list.prefix, fresh.next, 2 * PAGE);
-          if (!isStill()) return null;
-          fresh = lists.withPage(fresh, read.rows, read.next);
-        } while (fresh.next !== null && !reaches(fresh.next, list.next));
-        return lists.withWrites(fresh, await exactly(topic, list.prefix));
-      });
-    },
-    apply: (news) => {
-      const { topic } = get();
-      const part = topic === null ? undefined : news.get(topic);
-      if (topic === null || part === undefined) return;
-      const writes = part.entries.map(rowOf);
-      tell(topic, (list) => {
-        const written = writes.length > 0 ? lists.withWrites(list, writes) : list;
-        const stated = part.states.size > 0 ? lists.withStates(written, part.states) : written;
-        return part.authors.size > 0 ? lists.withNames(stated, part.authors) : stated;
-      });
-    },
     take: (topic, writes) => {
       if (get().topic !== topic) return;
-      tell(topic, (list) => lists.withWrites(list, writes.map(rowOf)));
+      set({ list: lists.withWrites(get().list, writes.map(rowOf)) });
     },
     showGone: (isGoneShown) => {
       set({ isGoneShown });
@@ -159,6 +132,19 @@ export const useEntries = create<EntriesStore>((set, get) => {
     },
   };
 });
+
+onNews((news) => {
+  const { topic, list } = useEntries.getState();
+  const part = news.get(topic ?? "");
+  const next = part === undefined ? list : applied(list, part);
+  if (next !== list) useEntries.setState({ list: next });
+});
+
+function applied(list: EntryList, { entries, states, authors }: TopicNews): EntryList {
+  const written = entries.length > 0 ? lists.withWrites(list, entries.map(rowOf)) : list;
+  const stated = states.size > 0 ? lists.withStates(written, states) : written;
+  return authors.size > 0 ? lists.withNames(stated, authors) : stated;
+}
 
 /** Whether as much was read again as had been read: up to this key, or all. */
 const reaches = (read: string, wanted: string | null) =>

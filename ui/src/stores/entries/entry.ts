@@ -1,14 +1,12 @@
 // The key that is looked at: its writes, that which counts first. Read again when it was written
 // anew. And how a key is written: what is stored is shown at once.
 import { create } from "zustand";
-import { paced, type Paced } from "../../domain/pace";
 import * as ipc from "../../ipc";
 import type { AppError, Condition, EntryForm, EntryView } from "../../ipc/bindings";
 import { useEntries } from "./entries";
-import type { TopicNews } from "../app/news-parts";
-import { listening } from "../app/told";
 import { useToasts } from "../app/toasts";
 import { useView, WIDE } from "../app/view";
+import { screenQuery } from "../app/queries";
 
 /** Writes read at first; values may be long. */
 const PAGE = 50;
@@ -32,10 +30,7 @@ type EntryStore = {
   focused: () => void;
   more: () => Promise<void>;
   retry: () => Promise<void>;
-  reload: (topic: string | null) => Promise<void>;
-  refresh: Paced;
   close: () => void;
-  apply: (news: ReadonlyMap<string, TopicNews>) => void;
 };
 
 const CLOSED = {
@@ -49,30 +44,16 @@ const CLOSED = {
   hadPanel: false,
 };
 
+const query = screenQuery();
+
 export const useEntry = create<EntryStore>((set, get) => {
   let limit = PAGE;
-  let turn = 0;
-  const reading = listening<TopicNews>();
-  const load = async () => {
-    const { topic, key } = get();
-    if (topic === null || key === null) return;
-    turn += 1;
-    const own = turn;
+  const load = () => {
     set({ isLoading: true });
-    try {
-      const [read, told] = await reading.during(topic, () => ipc.entryHistory(topic, key, limit));
-      if (own !== turn) return;
-      const hasMore = read.length >= limit && limit < WRITES_MAX;
-      const writes = told.reduce(withNews, read as readonly EntryView[]);
-      set({ writes, hasMore, isLoading: false, error: null });
-    } catch (thrown) {
-      if (own === turn) set({ isLoading: false, error: ipc.errorOf(thrown) });
-    }
+    return query.load();
   };
-  const refresh = paced(REFRESH_MS, load);
   return {
     ...CLOSED,
-    refresh,
     open: async (topic, key, wantsFocus = false) => {
       const before = get();
       const isSame = before.topic === topic && before.key === key;
@@ -82,11 +63,25 @@ export const useEntry = create<EntryStore>((set, get) => {
         topic,
         key,
         wantsFocus,
+        isLoading: true,
         hadPanel: before.key === null || !view.isPanelOpen ? view.isPanelOpen : before.hadPanel,
         ...(isSame ? {} : { writes: [], hasMore: false, error: null }),
       });
       view.setPanel(true);
-      await load();
+      await query.open(() => ipc.entryHistory(topic, key, limit), {
+        topic,
+        on: ["entry", "post_state", "profile", "community", "newcomers"],
+        when: (event) =>
+          event.type === "post_state"
+            ? get().isLoading || get().writes.some(({ revision }) => revision === event.id)
+            : event.type !== "entry" || event.key === key,
+        paceMs: REFRESH_MS,
+        show: (writes) => {
+          const hasMore = writes.length >= limit && limit < WRITES_MAX;
+          set({ writes, hasMore, isLoading: false, error: null });
+        },
+        fail: (error) => set({ isLoading: false, error }),
+      });
     },
     focused: () => {
       set({ wantsFocus: false });
@@ -96,39 +91,14 @@ export const useEntry = create<EntryStore>((set, get) => {
       await load();
     },
     retry: load,
-    reload: async (topic) => {
-      if (topic === null || topic === get().topic) await load();
-    },
     close: () => {
       if (get().key === null) return;
-      turn += 1;
+      query.close();
       useView.getState().setPanel(get().hadPanel && window.innerWidth >= WIDE);
       set(CLOSED);
     },
-    apply: (news) => {
-      const { topic, key, writes } = get();
-      const part = topic === null ? undefined : news.get(topic);
-      if (topic === null || part === undefined) return;
-      reading.record(topic, part);
-      if (part.entries.some((write) => write.key === key)) refresh();
-      const next = withNews(writes, part);
-      if (next !== writes) set({ writes: next });
-    },
   };
 });
-
-/** The writes with their new states and names; the same list if nothing of it changed. */
-function withNews(writes: readonly EntryView[], part: TopicNews): readonly EntryView[] {
-  let isSame = true;
-  const next = writes.map((write) => {
-    const state = part.states.get(write.revision);
-    const author = part.authors.get(write.author.pubkey);
-    if (state === undefined && author === undefined) return write;
-    isSame = false;
-    return { ...write, state: state ?? write.state, author: author ?? write.author };
-  });
-  return isSame ? writes : next;
-}
 
 /** Whether the write is what its key holds. */
 export const holds = (write: EntryView | null): boolean => write?.outcome === "won";
@@ -150,8 +120,7 @@ export async function writeEntry(topic: string, write: EntryForm): Promise<Writt
     const [written] = await ipc.writeEntries(topic, [write]);
     if (written === undefined) throw new Error("nothing was written");
     useEntries.getState().take(topic, [written]);
-    const { key, refresh } = useEntry.getState();
-    if (key === written.key) refresh();
+    if (useEntry.getState().key === written.key) query.refresh();
     return { kind: "done", write: written };
   } catch (thrown) {
     const error = ipc.errorOf(thrown);

@@ -7,6 +7,9 @@ import type { Text } from "../../i18n/en";
 import * as ipc from "../../ipc";
 import type { AuthorView, FileId, FileProgress, FileView, TopicId } from "../../ipc/bindings";
 import { useToasts } from "../app/toasts";
+import { onGap, onNews } from "../app/news";
+import { successorOf } from "../../domain/moves";
+import { useTopics } from "../topics/topics";
 
 /** How long files that come into view are collected for one request. */
 const COLLECT_MS = 30;
@@ -99,6 +102,17 @@ export function watchFile(topic: TopicId, file: FileView): () => void {
 export function refreshFiles(): void {
   for (const { topic, file } of inView) lookAt(topic, [file]);
 }
+
+onGap(refreshFiles);
+
+onNews((news) => {
+  for (const [topic, { files }] of news) {
+    applyProgress(topic, [...files.values()]);
+    // The files of earlier posts are shown in the new topic.
+    const successor = successorOf(useTopics.getState().topics, topic);
+    if (successor !== undefined) applyProgress(successor.id, [...files.values()]);
+  }
+});
 
 /** Runs `act`, and shows a failure under this heading. Returns whether it worked. */
 export async function attempt(

@@ -1,10 +1,9 @@
 // The posts with files of the topic whose gallery is open, newest first, a page at a time.
 import { create } from "zustand";
 import { filesOf } from "../../domain/files";
-import { compared } from "../../domain/post";
 import * as ipc from "../../ipc";
 import type { AppError, PostView, TopicId } from "../../ipc/bindings";
-import type { TopicNews } from "../app/news-parts";
+import { screenQuery } from "../app/queries";
 
 export const GALLERY_PAGE = 60;
 
@@ -18,17 +17,23 @@ type GalleryStore = {
   open: (topic: TopicId | null) => void;
   reload: () => void;
   more: () => Promise<void>;
-  apply: (news: ReadonlyMap<string, TopicNews>) => void;
 };
 
+const query = screenQuery();
+
 export const useGallery = create<GalleryStore>((set, get) => {
-  let opened = 0;
-  /** The oldest post of the last page. */
-  let before: string | null = null;
-  const merge = (copies: readonly PostView[]) => {
-    const byId = new Map([...get().posts, ...copies].map((post) => [post.event.id, post]));
-    const posts = [...byId.values()].filter((post) => filesOf(post).length > 0);
-    set({ posts: posts.sort((a, b) => compared(b, a)) });
+  let pages = 1;
+  const read = async (topic: TopicId) => {
+    const posts: PostView[] = [];
+    for (let page = 0; page < pages && posts.length === page * GALLERY_PAGE; page += 1) {
+      posts.push(
+        ...(await ipc.postsWithFiles(topic, GALLERY_PAGE, posts.at(-1)?.event.id ?? null)),
+      );
+    }
+    return {
+      posts: posts.filter((post) => filesOf(post).length > 0),
+      hasMore: posts.length === pages * GALLERY_PAGE,
+    };
   };
   return {
     topic: null,
@@ -37,44 +42,27 @@ export const useGallery = create<GalleryStore>((set, get) => {
     isLoading: false,
     error: null,
     open: (topic) => {
-      opened += 1;
-      before = null;
-      set({ topic, posts: [], hasMore: topic !== null, isLoading: false, error: null });
-      void get().more();
+      pages = 1;
+      set({ topic, posts: [], hasMore: topic !== null, isLoading: topic !== null, error: null });
+      if (topic === null) return query.close();
+      void query.open(() => read(topic), {
+        topic,
+        on: ["post", "post_changed", "community"],
+        when: (event) =>
+          event.type === "post_changed"
+            ? get().posts.some((post) => post.event.id === event.id)
+            : event.type !== "post" || event.files !== undefined,
+        show: (found) => set({ ...found, isLoading: false, error: null }),
+        fail: (error) => set({ isLoading: false, error }),
+      });
     },
-    reload: () => {
-      get().open(get().topic);
-    },
+    reload: query.refresh,
     more: async () => {
-      const { topic, hasMore, isLoading } = get();
-      if (topic === null || !hasMore || isLoading) return;
-      const turn = opened;
-      set({ isLoading: true, error: null });
-      try {
-        const page = await ipc.postsWithFiles(topic, GALLERY_PAGE, before);
-        if (turn !== opened) return;
-        before = page.at(-1)?.event.id ?? before;
-        merge(page);
-        set({ isLoading: false, hasMore: page.length === GALLERY_PAGE });
-      } catch (thrown) {
-        if (turn === opened) set({ isLoading: false, error: ipc.errorOf(thrown) });
-      }
-    },
-    apply: (news) => {
-      const { topic, posts } = get();
-      const part = topic === null ? undefined : news.get(topic);
-      if (topic === null || part === undefined) return;
-      if (part.posts.some((post) => filesOf(post).length > 0)) merge(part.posts);
-      const changed = posts.map(({ event }) => event.id).filter((id) => part.changed.has(id));
-      if (changed.length === 0) return;
-      const turn = opened;
-      ipc.readSome(topic, changed).then(
-        (copies) => {
-          if (turn === opened) merge(copies);
-        },
-        // What is shown stays as it was; the next change reads it again.
-        () => undefined,
-      );
+      const { hasMore, isLoading, error } = get();
+      if (!hasMore || isLoading) return;
+      if (error === null) pages += 1;
+      set({ isLoading: true });
+      await query.load();
     },
   };
 });

@@ -1,43 +1,39 @@
 // The people whom the user knows, and the names that the user gave them. The node stores both.
 import { create } from "zustand";
 import { cleanName, nameOf, setNicknames } from "../../domain/names";
-import { paced, type Paced } from "../../domain/pace";
-import { keptIfSame } from "../../domain/same";
+import { isSame } from "../../domain/same";
 import * as ipc from "../../ipc";
 import type { AppError, AuthorView, ContactView } from "../../ipc/bindings";
+import { JOINS, MEMBERS, standingQuery, type Followed } from "../app/queries";
 
-const REFRESH_MS = 1000;
-
-type ContactsStore = {
+type ContactsStore = Followed & {
   /** By public key. Null until the node has answered. */
   contacts: ReadonlyMap<string, ContactView> | null;
-  refresh: Paced;
   /** Gives a person a name for the user alone. Null removes it. Returns why that failed. */
   rename: (pubkey: string, nickname: string | null) => Promise<AppError | null>;
 };
 
 export const useContacts = create<ContactsStore>((set, get) => {
-  let asked = 0;
-  const load = async () => {
-    const turn = ++asked;
-    // After a failure the last answer stays.
-    const all = await ipc.contacts().catch(() => null);
-    if (all === null || turn !== asked) return;
-    const { contacts } = get();
-    const before = [...(contacts?.values() ?? [])];
-    if (contacts !== null && keptIfSame(before, all) === before) return;
-    set({ contacts: new Map(all.map((one) => [one.author.pubkey, one])) });
-  };
+  const query = standingQuery(ipc.contacts, {
+    start: "first",
+    // The user's own name decides who is a namesake.
+    on: ["names", "profile", ...MEMBERS, ...JOINS],
+    show: (all) => {
+      const { contacts } = get();
+      if (contacts !== null && isSame([...contacts.values()], all)) return;
+      set({ contacts: new Map(all.map((one) => [one.author.pubkey, one])) });
+    },
+  });
   return {
     contacts: null,
-    refresh: paced(REFRESH_MS, load),
+    ...query,
     rename: async (pubkey, nickname) => {
       try {
         await ipc.setNickname(pubkey, nickname);
       } catch (thrown) {
         return ipc.errorOf(thrown);
       }
-      await load();
+      await query.load();
       return null;
     },
   };

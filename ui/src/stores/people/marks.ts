@@ -6,6 +6,7 @@ import type { AuthorView, NameMark } from "../../ipc/bindings";
 import { ownAuthor, useApp } from "../app/app";
 import { useCommunities } from "../topics/community";
 import { useContacts } from "./contacts";
+import { onGap } from "../app/news";
 
 /** Beyond this many authors, the oldest marks are dropped and asked for again when needed. */
 const MARKS_MAX = 8192;
@@ -17,6 +18,8 @@ export const useMarks = create<{ marks: ReadonlyMap<string, NameMark> }>(() => (
 }));
 let asked: Asked = { against: [], keys: new Set() };
 let waiting: AuthorView[] = [];
+
+onGap(() => asked.keys.clear());
 
 const keyOf = ({ pubkey, name }: AuthorView) => `${pubkey} ${name ?? ""}`;
 

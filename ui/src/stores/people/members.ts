@@ -3,15 +3,15 @@
 import { create } from "zustand";
 import { isolated, nameOf, shortId } from "../../domain/names";
 import { isWithoutNetwork } from "../../domain/network";
-import { paced, type Paced } from "../../domain/pace";
-import { keptIfSame } from "../../domain/same";
 import * as ipc from "../../ipc";
 import type { PeerView } from "../../ipc/bindings";
 import { leftTopic } from "../topics/left";
 import { useToasts, whileIn } from "../app/toasts";
 import { useView } from "../app/view";
+import { PEERS, standingQuery } from "../app/queries";
+import { onNews } from "../app/news";
+import { useTopics } from "../topics/topics";
 
-const REFRESH_MS = 1000;
 /** Within this time a device has proved whose it is. */
 const PROVED_AFTER_MS = 1000;
 
@@ -23,49 +23,35 @@ type MembersStore = {
   everywhere: readonly PeerView[];
   /** Since when the node has no network; null while it has one. */
   offlineSince: number | null;
-  refresh: Paced;
+  refresh: () => void;
   /** Asks only whether there is a network. Unlike `refresh`, it names no topic. */
   checkNetwork: () => void;
   /** Another topic is on screen: those of the last one are not in it. */
   enter: (topic: string | null) => void;
-  /** Says who came, unless it is another device of oneself. */
-  announce: (arrival: { topic: string; peer: string }, own: string) => void;
+  load: () => Promise<void>;
 };
 
+const NOBODY = { here: [], hereIn: null, everywhere: [], offlineSince: null };
+
+async function read() {
+  const { topic } = useView.getState();
+  const [everywhere, here] = await Promise.all([
+    ipc.peers(null),
+    topic === null || leftTopic(topic) !== undefined ? [] : ipc.peers(topic).catch(orNobody),
+  ]);
+  return { everywhere, here, hereIn: topic, isCutOff: await isCutOff(everywhere.length) };
+}
+
+/** The topic on screen may have been left just now. Any other failure comes for all peers too. */
+const orNobody = (): PeerView[] => [];
+
+const isCutOff = async (connected: number) =>
+  connected === 0 && isWithoutNetwork(await ipc.status(), connected);
+
 export const useMembers = create<MembersStore>((set, get) => {
-  const load = async () => {
-    const { topic } = useView.getState();
-    try {
-      const [everywhere, here] = await Promise.all([
-        ipc.peers(null),
-        topic === null || leftTopic(topic) !== undefined ? Promise.resolve([]) : ipc.peers(topic),
-      ]);
-      take(everywhere, topic === useView.getState().topic ? { here, topic } : null);
-      await judge(everywhere.length);
-    } catch {
-      // Who was seen last stays on screen; the next event asks again.
-    }
-  };
-  const take = (
-    everywhere: readonly PeerView[],
-    inTopic: { here: readonly PeerView[]; topic: string | null } | null,
-  ) => {
-    const before = get();
-    const now = {
-      everywhere: keptIfSame(before.everywhere, everywhere),
-      here: inTopic === null ? before.here : keptIfSame(before.here, inTopic.here),
-      hereIn: inTopic === null ? before.hereIn : inTopic.topic,
-    };
-    const isNew =
-      now.everywhere !== before.everywhere ||
-      now.here !== before.here ||
-      now.hereIn !== before.hereIn;
-    if (isNew) set(now);
-  };
   /** Since when it looks as if there were no network; said once a second answer agrees. */
   let suspectedSince: number | null = null;
-  const judge = async (connected: number) => {
-    const isWithout = connected === 0 && isWithoutNetwork(await ipc.status(), connected);
+  const judge = (isWithout: boolean) => {
     if (!isWithout) {
       suspectedSince = null;
       if (get().offlineSince !== null) set({ offlineSince: null });
@@ -74,40 +60,54 @@ export const useMembers = create<MembersStore>((set, get) => {
       refresh();
     } else if (get().offlineSince === null) set({ offlineSince: suspectedSince });
   };
-  const refresh = paced(REFRESH_MS, load);
+  const { load, refresh } = standingQuery(read, {
+    start: "first",
+    on: [...PEERS, "peer_author", "profile", "community"],
+    isLive: true,
+    show: ({ everywhere, isCutOff, ...inTopic }) => {
+      set({ everywhere, ...(inTopic.hereIn === useView.getState().topic && inTopic) });
+      judge(isCutOff);
+    },
+    fail: () => set(NOBODY),
+  });
   return {
-    here: [],
-    hereIn: null,
-    everywhere: [],
-    offlineSince: null,
+    ...NOBODY,
+    load,
     refresh,
     checkNetwork: () => {
       // The last answer stays on screen.
-      judge(get().everywhere.length).catch(() => undefined);
+      isCutOff(get().everywhere.length).then(judge, () => undefined);
     },
     enter: (topic) => {
       if (get().hereIn === topic) return;
       set({ here: [], hereIn: null });
       void load();
     },
-    announce: ({ topic, peer }, own) => {
-      const look = async () => {
-        await load();
-        return get().here.find((one) => one.id === peer);
-      };
-      void look().then(async (first) => {
-        // Whose device it is, it proves a moment later.
-        if (first?.author === null) await new Promise((end) => setTimeout(end, PROVED_AFTER_MS));
-        const found = first?.author === null ? await look() : first;
-        if (found?.author?.pubkey === own) return;
-        const name = isolated(found?.author ? nameOf(found.author) : shortId(peer));
-        useToasts.getState().show({
-          kind: "done",
-          text: (t) => t.cameHere(name),
-          key: "arrival",
-          lasts: whileIn(topic),
-        });
-      });
-    },
   };
 });
+
+/** Says who came, unless it is another device of oneself. */
+async function announce(topic: string, peer: string, own: string): Promise<void> {
+  const look = async () => {
+    await useMembers.getState().load();
+    return useMembers.getState().here.find((one) => one.id === peer);
+  };
+  const first = await look();
+  // Whose device it is, it proves a moment later.
+  if (first?.author === null) await new Promise((end) => setTimeout(end, PROVED_AFTER_MS));
+  const found = first?.author === null ? await look() : first;
+  if (found?.author?.pubkey === own) return;
+  const name = isolated(found?.author ? nameOf(found.author) : shortId(peer));
+  useToasts
+    .getState()
+    .show({ kind: "done", text: (t) => t.cameHere(name), key: "arrival", lasts: whileIn(topic) });
+}
+
+/** Tells once when the first person comes to the public topic on screen. Others have the dot. */
+export const watchArrivals = (own: string) =>
+  onNews((_news, events) => {
+    const topic = useTopics.getState().topics.find(({ id }) => id === useView.getState().topic);
+    if (topic?.visibility !== "public" || topic.neighbours > 0) return;
+    const arrival = events.find((one) => one.type === "peer_joined" && one.topic_id === topic.id);
+    if (arrival?.type === "peer_joined") void announce(topic.id, arrival.peer, own);
+  });

@@ -1,19 +1,16 @@
 // The photos of people and private topics. The node lists only those that it may show.
 import { create } from "zustand";
-import { paced, type Paced } from "../../domain/pace";
 import type { Text } from "../../i18n/en";
 import * as ipc from "../../ipc";
 import type { ChosenPhoto, Crop, TopicFile, TopicId } from "../../ipc/bindings";
 import { attempt } from "../files/files";
 import { useView } from "../app/view";
-
-const REFRESH_MS = 1000;
+import { JOINS, MEMBERS, standingQuery } from "../app/queries";
 
 type PhotoStore = {
   /** The address of each photo, by public key or by topic id. */
   people: ReadonlyMap<string, string>;
   topics: ReadonlyMap<TopicId, string>;
-  refresh: Paced;
   /** Lets the user choose a picture and crop it: for a private topic, or with null for themselves. */
   choose: (topic: TopicId | null, title: string) => Promise<void>;
   /** Sets the photo, and closes its dialog. Throws if the node refuses. */
@@ -42,21 +39,18 @@ function askForCrop(topic: TopicId | null, chosen: ChosenPhoto): void {
 }
 
 export const usePhotos = create<PhotoStore>((set) => {
-  let asked = 0;
-  const load = async () => {
-    const turn = ++asked;
-    // After a failure the last answer stays.
-    const all = await ipc.photos().catch(() => null);
-    if (all === null || turn !== asked) return;
-    set({
-      people: new Map(all.people.map(({ author, photo }) => [author, urlOf(photo)])),
-      topics: new Map(all.topics.map(({ topic_id, photo }) => [topic_id, urlOf(photo)])),
-    });
-  };
+  const { load } = standingQuery(ipc.photos, {
+    start: "first",
+    on: ["photos", ...MEMBERS, ...JOINS],
+    show: (all) =>
+      set({
+        people: new Map(all.people.map(({ author, photo }) => [author, urlOf(photo)])),
+        topics: new Map(all.topics.map(({ topic_id, photo }) => [topic_id, urlOf(photo)])),
+      }),
+  });
   return {
     people: new Map(),
     topics: new Map(),
-    refresh: paced(REFRESH_MS, load),
     choose: async (topic, title) => {
       await attempt(notChanged, async () => {
         const chosen = await ipc.choosePhoto(title);

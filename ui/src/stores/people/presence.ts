@@ -1,11 +1,11 @@
 // Who is online, who is typing and who has read in the private topics. The node decides and keeps the timers; this
 // store reads its answer again after each change.
 import { create } from "zustand";
-import { paced, type Paced } from "../../domain/pace";
 import { keptIfSame } from "../../domain/same";
 import * as ipc from "../../ipc";
 import type { AuthorView, PersonPresence, PresenceView, ReadView } from "../../ipc/bindings";
 import { useTopics } from "../topics/topics";
+import { standingQuery } from "../app/queries";
 
 const REFRESH_MS = 200;
 /** Least time between two reports of keys. Typing may end this much before its 6 s are over. */
@@ -32,7 +32,7 @@ type PresenceStore = {
   sharesReading: boolean | null;
   /** The last key that was reported to the node. */
   reported: { topic: string; at: number } | null;
-  refresh: Paced;
+  refresh: () => void;
   /** Throws if the node does not store the choice. */
   setSharesTyping: (isOn: boolean) => Promise<void>;
   setSharesReading: (isOn: boolean) => Promise<void>;
@@ -77,19 +77,18 @@ export const usePresence = create<PresenceStore>((set, get) => {
       sharesReading: view.shares_reading,
     });
   };
-  let asked = 0;
-  const load = async () => {
-    const turn = ++asked;
-    // A node that does not answer knows of nobody.
-    const view = await ipc.presence().catch(() => null);
-    if (turn !== asked) return;
-    if (view !== null) take(view);
-    else if (get().sharesTyping !== null) set(UNKNOWN);
-  };
+  const { load, refresh } = standingQuery(ipc.presence, {
+    start: "first",
+    on: ["presence"],
+    paceMs: REFRESH_MS,
+    isLive: true,
+    show: take,
+    fail: () => set(UNKNOWN),
+  });
   return {
     ...UNKNOWN,
     reported: null,
-    refresh: paced(REFRESH_MS, load),
+    refresh,
     setSharesTyping: async (isOn) => {
       await ipc.shareTyping(isOn);
       await load();
@@ -100,11 +99,6 @@ export const usePresence = create<PresenceStore>((set, get) => {
     },
   };
 });
-
-/** Without its node, a browser knows of nobody. */
-export function forgetPresence(): void {
-  usePresence.setState(UNKNOWN);
-}
 
 /** Whether this person uses kukuri now. False for oneself and for strangers. */
 export const useIsOnline = (pubkey: string): boolean =>

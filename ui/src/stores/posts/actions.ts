@@ -5,21 +5,15 @@ import { PAGE } from "../../domain/window";
 import * as ipc from "../../ipc";
 import type { AuthorView } from "../../ipc/bindings";
 import { ownAuthor, useApp } from "../app/app";
-import { useBookmarks } from "./bookmarks";
 import { isPhone } from "../app/device";
 import { attempt, forgetFilesOf } from "../files/files";
-import { useGallery } from "../files/gallery";
-import { useHome } from "./home";
-import { useInbox } from "./inbox";
-import { usePhotos } from "../people/photos";
-import { usePins } from "./pins";
 import { useRoster } from "../private/roster";
-import { useThread } from "./thread";
 import { useTimeline } from "./timeline";
 import { useToasts } from "../app/toasts";
 import { useTopics } from "../topics/topics";
 import { removeUnreadMark } from "../topics/unread-marks";
 import { useView } from "../app/view";
+import { readAllAgain } from "../app/news";
 
 /** Marks every post of a topic as read, also the late ones. */
 export const markTopicRead = (topic: string) =>
@@ -50,7 +44,7 @@ export const setMuted = (author: AuthorView, isMuted: boolean) =>
     (t) => t.notMuted,
     async () => {
       await (isMuted ? ipc.mute(author.pubkey) : ipc.unmute(author.pubkey));
-      await reread();
+      await readAllAgain();
     },
   );
 
@@ -86,22 +80,4 @@ export function closeTopic(id: string): void {
   const first = isPhone() ? null : (useTopics.getState().topics[0]?.id ?? null);
   if (screen === "topic") openTopic(first);
   else useView.setState({ topic: first });
-}
-
-/** Whom the reader no longer wants to see is gone from what is held, too. */
-async function reread(): Promise<void> {
-  const { opened, forget, open } = useTimeline.getState();
-  const { screen, topic } = useView.getState();
-  for (const one of [...opened]) forget(one);
-  useInbox.setState({ items: [], isLoaded: false });
-  useInbox.getState().refresh();
-  useGallery.getState().reload();
-  usePhotos.getState().refresh();
-  usePins.getState().refresh();
-  if (screen === "bookmarks") useBookmarks.getState().refresh();
-  await Promise.all([
-    topic === null ? undefined : open(topic, 0, null),
-    useThread.getState().reload(),
-    screen === "home" ? useHome.getState().open() : undefined,
-  ]);
 }

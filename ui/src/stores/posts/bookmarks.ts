@@ -1,50 +1,48 @@
 // The posts that the user keeps, of all topics, the newest bookmark first.
 import { create } from "zustand";
-import { paced, type Paced } from "../../domain/pace";
 import * as ipc from "../../ipc";
 import type { AppError, BookmarkView, PostView } from "../../ipc/bindings";
 import { showCopies } from "./copies";
 import { warnOfEnd } from "./end-warning";
-import { PAGE, withOlder } from "./older";
+import { PAGE, readNewest, timeOfItem } from "./older";
 import { attempt } from "../files/files";
-
-const REFRESH_MS = 1000;
+import { JOINS, screenQuery } from "../app/queries";
 
 type BookmarkStore = {
   items: readonly BookmarkView[];
   hasMore: boolean;
   isLoaded: boolean;
   error: AppError | null;
-  refresh: Paced;
+  /** Follows the list until the returned function is called. */
+  watch: () => () => void;
+  retry: () => Promise<void>;
   more: () => Promise<void>;
 };
 
 export const itemKeyOf = ({ topic_id, id }: BookmarkView): string => `${topic_id} ${id}`;
 
+const query = screenQuery();
+
 export const useBookmarks = create<BookmarkStore>((set, get) => {
-  const load = async () => {
-    try {
-      // As many as are shown, so that the list does not become shorter under the reader.
-      const limit = Math.max(PAGE, get().items.length);
-      const items = await ipc.bookmarks({ limit, before: null });
-      set({ items, hasMore: items.length >= limit, isLoaded: true, error: null });
-    } catch (thrown) {
-      set({ error: ipc.errorOf(thrown) });
-    }
-  };
+  let count = PAGE;
   return {
     items: [],
     hasMore: false,
     isLoaded: false,
     error: null,
-    refresh: paced(REFRESH_MS, load),
-    more: async () => {
-      try {
-        const page = await withOlder(() => get().items, itemKeyOf, ipc.bookmarks);
-        if (page !== null) set({ ...page, error: null });
-      } catch (thrown) {
-        set({ error: ipc.errorOf(thrown) });
-      }
+    watch: () => {
+      count = Math.max(PAGE, get().items.length);
+      void query.open(() => readNewest(count, itemKeyOf, timeOfItem, ipc.bookmarks), {
+        on: ["post_changed", "community", ...JOINS],
+        show: (page) => set({ ...page, isLoaded: true, error: null }),
+        fail: (error) => set({ error }),
+      });
+      return query.close;
+    },
+    retry: query.load,
+    more: () => {
+      count = get().items.length + PAGE;
+      return query.load();
     },
   };
 });
@@ -63,7 +61,7 @@ export async function toggleBookmark(topic: string, post: PostView): Promise<voi
       await ipc.addBookmark(topic, id);
       warnOfEnd(post);
       showCopies(topic, [{ ...post, bookmarked_at: new Date().toISOString() }]);
-      useBookmarks.getState().refresh();
+      query.refresh();
     },
   );
 }

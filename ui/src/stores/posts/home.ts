@@ -6,11 +6,11 @@ import { compared, writtenAt } from "../../domain/post";
 import { withCopies, withNames, without, withStates } from "../../domain/window";
 import * as ipc from "../../ipc";
 import type { AppError, PostView, TopicView } from "../../ipc/bindings";
-import type { TopicNews } from "../app/news-parts";
+import { onNews, type News, type TopicNews } from "../app/news";
 import { useArrangement } from "../topics/arrangement";
 import { keep, kept } from "../app/storage";
-import { listening } from "../app/told";
 import { useTopics } from "../topics/topics";
+import { JOINS, screenQuery } from "../app/queries";
 
 /** Posts that are shown at first, and added by each press. */
 const PAGE = 30;
@@ -41,7 +41,6 @@ type HomeStore = {
   apply: (news: ReadonlyMap<string, TopicNews>) => void;
   copies: (topic: string, posts: readonly PostView[]) => void;
   drop: (topic: string, gone: ReadonlySet<string>) => void;
-  forget: (topic: string) => void;
 };
 
 const isTime = (value: unknown): value is number => typeof value === "number";
@@ -81,7 +80,6 @@ export function merged(
 }
 
 export const useHome = create<HomeStore>((set, get) => {
-  const reading = listening<TopicNews>();
   const page = async (topic: string, before: string | null): Promise<Read> => {
     const query = {
       topic,
@@ -93,35 +91,34 @@ export const useHome = create<HomeStore>((set, get) => {
     const { posts } = await ipc.readPosts(query);
     return { posts: [...posts].sort(newestFirst), hasOlder: posts.length >= CHUNK };
   };
-  const first = async (topic: string): Promise<[string, Read]> => {
-    const [read, told] = await reading.during(topic, () => page(topic, null));
-    return [topic, told.reduce(applied, read)];
-  };
-  /** Reads older posts until as many are known as are shown. */
-  const fill = async () => {
-    for (;;) {
-      const { lacking } = merged(get().byTopic, get().limit);
-      if (lacking.length === 0) return;
-      const older = await Promise.all(
-        lacking.map(async (topic): Promise<[string, Read]> => {
-          const held = get().byTopic[topic]?.posts ?? [];
-          const read = await page(topic, held.at(-1)?.event.id ?? null);
-          return [topic, { ...read, posts: [...held, ...read.posts] }];
-        }),
+  /** Reads the newest posts of each topic, and older ones until as many are known as are shown. */
+  const read = async (): Promise<HomeStore["byTopic"]> => {
+    const { muted } = useArrangement.getState();
+    // A topic that is shown stays, however many posts have come since.
+    const topics = useTopics
+      .getState()
+      .topics.filter(
+        (topic) => isInHome(topic, muted) && (topic.unread <= MANY || topic.id in get().byTopic),
       );
-      set({ byTopic: { ...get().byTopic, ...Object.fromEntries(older) } });
-    }
-  };
-  const during = async (act: () => Promise<void>) => {
-    if (get().isLoading) return;
-    set({ isLoading: true });
+    const byTopic: Record<string, Read> = {};
+    const readOlder = async (topic: string) => {
+      const held = byTopic[topic]?.posts ?? [];
+      const older = await page(topic, held.at(-1)?.event.id ?? null);
+      byTopic[topic] = { ...older, posts: [...held, ...older.posts] };
+    };
+    const told: News[] = [];
+    const stop = onNews((news) => told.push(news));
     try {
-      await act();
-      set({ isLoaded: true, isLoading: false, error: null });
-    } catch (thrown) {
-      set({ isLoading: false, error: ipc.errorOf(thrown) });
+      for (let lacking = topics.map(({ id }) => id); lacking.length > 0;) {
+        await Promise.all(lacking.map(readOlder));
+        ({ lacking } = merged(byTopic, get().limit));
+      }
+    } finally {
+      stop();
     }
+    return told.reduce(appliedToAll, byTopic);
   };
+  const query = screenQuery();
   return {
     byTopic: {},
     limit: PAGE,
@@ -130,37 +127,26 @@ export const useHome = create<HomeStore>((set, get) => {
     error: null,
     seenAt: null,
     open: () => {
-      set({ seenAt: kept<number | null>("home", isTime, null), limit: PAGE });
-      return during(async () => {
-        const { muted } = useArrangement.getState();
-        const topics = useTopics.getState().topics.filter((topic) => isInHome(topic, muted));
-        const read = await Promise.all(
-          topics.filter((topic) => topic.unread <= MANY).map((topic) => first(topic.id)),
-        );
-        set({ byTopic: Object.fromEntries(read) });
-        await fill();
+      set({ seenAt: kept<number | null>("home", isTime, null), limit: PAGE, isLoading: true });
+      return query.open(read, {
+        on: ["community", ...JOINS],
+        show: (byTopic) => set({ byTopic, isLoaded: true, isLoading: false, error: null }),
+        fail: (error) => set({ isLoading: false, error }),
       });
     },
     leave: () => {
+      query.close();
       if (get().isLoaded) keep("home", Date.now());
       // What comes meanwhile is read with the rest when it is opened again.
       set({ byTopic: {}, isLoaded: false });
     },
     more: () => {
-      set({ limit: get().limit + PAGE });
-      return during(fill);
+      set({ limit: get().limit + PAGE, isLoading: true });
+      return query.load();
     },
     apply: (news) => {
-      const { byTopic } = get();
-      let changed: Record<string, Read> | null = null;
-      for (const [topic, part] of news) {
-        reading.record(topic, part);
-        const held = byTopic[topic];
-        if (held === undefined) continue;
-        const next = applied(held, part);
-        if (next !== held) changed = { ...(changed ?? byTopic), [topic]: next };
-      }
-      if (changed !== null) set({ byTopic: changed });
+      const byTopic = appliedToAll(get().byTopic, news);
+      if (byTopic !== get().byTopic) set({ byTopic });
     },
     copies: (topic, posts) => {
       const { byTopic } = get();
@@ -174,12 +160,19 @@ export const useHome = create<HomeStore>((set, get) => {
       const held = byTopic[topic];
       if (held !== undefined) set({ byTopic: { ...byTopic, [topic]: without(held, gone) } });
     },
-    forget: (topic) => {
-      const { [topic]: _gone, ...byTopic } = get().byTopic;
-      set({ byTopic });
-    },
   };
 });
+
+onNews(useHome.getState().apply);
+
+function appliedToAll(byTopic: HomeStore["byTopic"], news: News): HomeStore["byTopic"] {
+  let all = byTopic;
+  for (const [topic, part] of news) {
+    const next = byTopic[topic] && applied(byTopic[topic], part);
+    if (next !== undefined && next !== byTopic[topic]) all = { ...all, [topic]: next };
+  }
+  return all;
+}
 
 /** What is held of a topic with what was told; the same if that changes nothing. */
 function applied(held: Read, news: TopicNews): Read {

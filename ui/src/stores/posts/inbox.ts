@@ -1,15 +1,14 @@
 // What others wrote for the user: mentions, answers and reactions in all topics. The node says which
 // items are new.
 import { create } from "zustand";
-import { paced, type Paced } from "../../domain/pace";
 import * as ipc from "../../ipc";
 import type { AppError, InboxItemView, InboxReason } from "../../ipc/bindings";
 import { handOver } from "../app/handover";
-import { PAGE, withOlder } from "./older";
+import { PAGE, readNewest, timeOfItem } from "./older";
 import { useThread } from "./thread";
+import { JOINS, standingQuery } from "../app/queries";
 
-const REFRESH_MS = 1000;
-/** Most items that one request reads or marks. */
+/** Most items that one request marks. */
 const ITEMS_MAX = 500;
 
 export type InboxFilter = "all" | "request" | Exclude<InboxReason, "thread" | "quote">;
@@ -21,7 +20,7 @@ type InboxStore = {
   isLoaded: boolean;
   error: AppError | null;
   filter: InboxFilter;
-  refresh: Paced;
+  refresh: () => void;
   more: () => Promise<void>;
   setFilter: (filter: InboxFilter) => void;
   read: (items: readonly InboxItemView[]) => void;
@@ -39,16 +38,6 @@ export const countNew = ({ items }: Pick<InboxStore, "items">): number =>
 export const isOfFilter = ({ reason }: InboxItemView, filter: InboxFilter): boolean =>
   filter === "all" || filter === (reason === "thread" || reason === "quote" ? "answer" : reason);
 
-/** These, and what of the others is older than all of them. */
-function joined(
-  first: readonly InboxItemView[],
-  others: readonly InboxItemView[],
-): readonly InboxItemView[] {
-  const keys = new Set(first.map(itemKeyOf));
-  const last = first.at(-1)?.at ?? "";
-  return [...first, ...others.filter((item) => item.at <= last && !keys.has(itemKeyOf(item)))];
-}
-
 export const useInbox = create<InboxStore>((set, get) => {
   const mark = (items: readonly InboxItemView[], until: number | null) => {
     const ids = new Set(items.filter((item) => item.is_new).map((item) => item.id));
@@ -59,40 +48,34 @@ export const useInbox = create<InboxStore>((set, get) => {
     // After a failure the next load shows them as new again.
     void ipc.markInboxRead([...ids].slice(0, ITEMS_MAX), until).catch(() => null);
   };
-  const load = async () => {
+  /** How many items the user has asked to see. */
+  let count = PAGE;
+  const read = async () => {
     // Until the node has the read marks, it calls old items new.
     await handOver();
-    try {
-      // Another device may have read older items, too.
-      const lastNew = get().items.findLastIndex((item) => item.is_new);
-      const limit = lastNew < PAGE ? PAGE : Math.min(get().items.length + PAGE, ITEMS_MAX);
-      const items = await ipc.inbox({ limit, before: null });
-      const isAll = items.length < limit;
-      set({
-        items: isAll ? items : joined(items, get().items),
-        hasMore: isAll ? false : get().hasMore || !get().isLoaded,
-        isLoaded: true,
-        error: null,
-      });
-      readInThread();
-    } catch (thrown) {
-      set({ error: ipc.errorOf(thrown) });
-    }
+    return readNewest(count, itemKeyOf, timeOfItem, ipc.inbox);
   };
+  const query = standingQuery(read, {
+    start: "later",
+    // An own post may have got a reaction, and an item is no longer new once its post was read in its topic.
+    on: ["inbox", "post_changed", "community", "read", ...JOINS],
+    when: (event) => event.type !== "read" || event.changed === "inbox" || countNew(get()) > 0,
+    show: (page) => {
+      set({ ...page, isLoaded: true, error: null });
+      readInThread();
+    },
+    fail: (error) => set({ error }),
+  });
   return {
     items: [],
     hasMore: false,
     isLoaded: false,
     error: null,
     filter: "all",
-    refresh: paced(REFRESH_MS, load),
-    more: async () => {
-      try {
-        const page = await withOlder(() => get().items, itemKeyOf, ipc.inbox);
-        if (page !== null) set({ ...page, error: null });
-      } catch (thrown) {
-        set({ error: ipc.errorOf(thrown) });
-      }
+    refresh: query.refresh,
+    more: () => {
+      count = get().items.length + PAGE;
+      return query.load();
     },
     setFilter: (filter) => {
       set({ filter });

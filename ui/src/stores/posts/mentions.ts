@@ -6,11 +6,17 @@ import { unreadAfterMark } from "../../domain/unread";
 import * as ipc from "../../ipc";
 import type { PostView, TopicView } from "../../ipc/bindings";
 import { seenOf } from "./seen";
+import { onGap, onNews } from "../app/news";
+import { paced } from "../../domain/pace";
+import { useInbox } from "./inbox";
+import { useTopics } from "../topics/topics";
 
 /** Posts of one topic that are looked through after the start, at most. */
 const LOOK_MAX = 200;
 /** Posts read beyond the unread count, since deleted and own ones may lie between the unread ones. */
 const SPARE = 20;
+/** How often unread posts are looked through while events are left out. */
+const LOOK_AGAIN_MS = 5000;
 
 type MentionsStore = {
   byTopic: Readonly<Record<string, readonly string[]>>;
@@ -100,7 +106,7 @@ export async function lookForMentions(
 const lateLooks = new Map<string, number>();
 
 /** Replaces the mentions among the late posts of a topic. */
-export async function lookForLateMentions(
+async function lookForLateMentions(
   { id, late }: TopicView,
   isForMe: (post: PostView) => boolean,
 ): Promise<void> {
@@ -111,4 +117,34 @@ export async function lookForLateMentions(
   if (posts === null || lateLooks.get(id) !== look) return;
   const ids = posts.filter(isForMe).map((post) => post.event.id);
   useMentions.getState().setLate(id, ids);
+}
+
+/** Follows the mentions until the returned function is called. */
+export function watchMentions(isForMe: (post: PostView) => boolean): () => void {
+  // After a failure only marks are missing, until the next connection.
+  const lookAgain = paced(LOOK_AGAIN_MS, () =>
+    ipc.topics().then(
+      (topics) => lookForMentions(topics, isForMe),
+      () => undefined,
+    ),
+  );
+  const stops = [
+    lookAgain.cancel,
+    onGap(lookAgain),
+    onNews((news) => {
+      for (const [topic, { posts }] of news) {
+        const meant = posts.filter(isForMe);
+        if (meant.length === 0) continue;
+        useMentions.getState().record(topic, meant);
+        useInbox.getState().refresh();
+      }
+    }),
+    useTopics.subscribe(({ topics }, before) => {
+      const counts = new Map(before.topics.map(({ id, late }) => [id, late]));
+      for (const topic of topics) {
+        if (topic.late !== counts.get(topic.id)) void lookForLateMentions(topic, isForMe);
+      }
+    }),
+  ];
+  return () => stops.forEach((stop) => stop());
 }

@@ -1,36 +1,30 @@
 // The pinned posts of the topic on screen, newest first.
 import { create } from "zustand";
-import { paced, type Paced } from "../../domain/pace";
 import * as ipc from "../../ipc";
 import type { PostView, TopicId } from "../../ipc/bindings";
 import { useLink } from "../app/link";
 import { attempt } from "../files/files";
+import { screenQuery } from "../app/queries";
 
-const REFRESH_MS = 1000;
+type PinStore = { topic: TopicId | null; posts: readonly PostView[]; refresh: () => void };
 
-type PinStore = { topic: TopicId | null; posts: readonly PostView[]; refresh: Paced };
+const query = screenQuery();
 
-export const usePins = create<PinStore>(() => ({
-  topic: null,
-  posts: [],
-  refresh: paced(REFRESH_MS, load),
-}));
-
-async function load(): Promise<void> {
-  const { topic } = usePins.getState();
-  if (topic === null) return;
-  // After a failure the bar stays as it is. The timeline says what is wrong.
-  const posts = await ipc.pins(topic).catch(() => null);
-  const now = usePins.getState();
-  if (now.topic !== topic || (posts === null && now.posts.length > 0)) return;
-  usePins.setState({ posts: posts ?? useLink.getState().keptPins(topic) });
-}
+export const usePins = create<PinStore>(() => ({ topic: null, posts: [], refresh: query.refresh }));
 
 /** Follows the pins of a topic until the returned function is called. */
 export function watchPins(topic: TopicId): () => void {
-  usePins.setState({ topic, posts: useLink.getState().keptPins(topic) });
-  void load();
+  const showKept = () => usePins.setState({ topic, posts: useLink.getState().keptPins(topic) });
+  showKept();
+  void query.open(() => ipc.pins(topic), {
+    topic,
+    // A pin may come before its post.
+    on: ["post", "post_changed", "community"],
+    show: (posts) => usePins.setState({ posts }),
+    fail: () => usePins.getState().posts.length === 0 && showKept(),
+  });
   return () => {
+    query.close();
     usePins.setState({ topic: null, posts: [] });
   };
 }
@@ -46,5 +40,5 @@ export async function setPin(topic: TopicId, id: string, isOn: boolean): Promise
     (t) => t.messages.pins.failed,
     () => ipc.setPin(topic, id, isOn),
   );
-  await load();
+  await query.load();
 }

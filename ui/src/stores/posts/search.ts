@@ -1,13 +1,14 @@
-// The search: words, where, and what was found. Answers that come too late are dropped.
+// The search: words, where, and what was found.
 import { create } from "zustand";
 import { writtenAt } from "../../domain/post";
 import * as ipc from "../../ipc";
 import type { AppError, FoundView } from "../../ipc/bindings";
+import { JOINS, screenQuery } from "../app/queries";
+import { readNewest } from "./older";
 
 const PAGE = 50;
 const PAUSE_MS = 150;
-/** Matches are counted by reading them, so many at once and so many at most. */
-const COUNT_PAGE = 1000;
+/** Matches are counted by reading them, so many at most. */
 const COUNT_MAX = 10_000;
 
 type SearchStore = {
@@ -29,63 +30,57 @@ type SearchStore = {
   setTopic: (topic: string | null) => void;
   choose: (id: string | null) => void;
   more: () => Promise<void>;
+  /** Ends when the results are those of the present text. */
+  settle: () => Promise<void>;
   /** Replaces the results with those that remain of them. */
   keepOnly: (rest: readonly FoundView[]) => void;
 };
 
 let timer: ReturnType<typeof setTimeout> | null = null;
-let turn = 0;
 let isUnfinished = false;
 
+const query = screenQuery();
+
+const idOf = ({ event }: FoundView) => event.id;
+
 export const useSearch = create<SearchStore>((set, get) => {
-  const query = (before: number | null) => ({
-    text: get().text,
-    topic: get().topic,
-    limit: PAGE,
-    before,
-  });
+  let count = PAGE;
+  const find = (wanted: number) => {
+    const { text, topic } = get();
+    return readNewest(wanted, idOf, writtenAt, (page) => ipc.search({ text, topic, ...page }));
+  };
+  const counting = screenQuery();
   const run = async () => {
-    turn += 1;
-    const own = turn;
+    timer = null;
+    count = PAGE;
+    counting.close();
     if (get().text.trim() === "") {
+      query.close();
       set({ found: [], hasMore: false, isAnswered: false, isSearching: false, error: null });
       return;
     }
-    set({ isSearching: true });
-    try {
-      const found = await ipc.search(query(null));
-      if (own !== turn) return;
-      const hasMore = found.length >= PAGE;
-      const total = hasMore ? null : { count: found.length, isAll: true };
-      const isAnswered = found.length > 0 || !isUnfinished;
-      set({ found, hasMore, total, isAnswered, isSearching: false, error: null });
-      // A first letter matches thousands of posts, which a phone's line must not carry for a number.
-      if (hasMore && !ipc.isBrowser()) await count(own, found);
-    } catch (thrown) {
-      if (own === turn) set({ isSearching: false, found: [], error: ipc.errorOf(thrown) });
-    }
+    set({ isSearching: true, total: null });
+    await query.open(() => find(count), {
+      on: ["community", ...JOINS],
+      show: ({ items: found, hasMore }) => {
+        const total = hasMore ? get().total : { count: found.length, isAll: true };
+        const isAnswered = found.length > 0 || !isUnfinished;
+        set({ found, hasMore, total, isAnswered, isSearching: false, error: null });
+        // A first letter matches thousands of posts, which a phone's line must not carry for a number.
+        if (total !== null || ipc.isBrowser()) return;
+        void counting.open(countAll, { show: showTotal });
+      },
+      fail: (error) => set({ isSearching: false, error, ...(get().isSearching && { found: [] }) }),
+    });
   };
-  /** Posts of the same moment as the last one are read again, so that none is left out. */
-  const after = (last: FoundView | undefined) =>
-    query(last === undefined ? null : writtenAt(last) + 1);
-  const count = async (own: number, first: readonly FoundView[]) => {
-    const ids = new Set(first.map((post) => post.event.id));
-    let last = first.at(-1);
-    let isAll = false;
-    while (!isAll && ids.size < COUNT_MAX) {
-      const known = ids.size;
-      try {
-        const page = await ipc.search({ ...after(last), limit: COUNT_PAGE });
-        if (own !== turn) return;
-        for (const post of page) ids.add(post.event.id);
-        last = page.at(-1);
-        isAll = page.length < COUNT_PAGE || ids.size === known;
-      } catch {
-        // What was found is shown; only its number stays open.
-        return;
-      }
-    }
-    set({ total: { count: ids.size, isAll } });
+  const countAll = async () => {
+    const { items, hasMore } = await find(COUNT_MAX);
+    return { count: items.length, isAll: !hasMore };
+  };
+  /** It counts once for each search: that takes up to twenty requests. */
+  const showTotal = (total: SearchStore["total"]) => {
+    counting.close();
+    set({ total });
   };
   const runSoon = () => {
     if (timer !== null) clearTimeout(timer);
@@ -124,17 +119,14 @@ export const useSearch = create<SearchStore>((set, get) => {
       const removed = found.length - rest.length;
       set({ found: rest, total: total && { ...total, count: total.count - removed } });
     },
-    more: async () => {
-      const own = turn;
-      const known = get().found;
-      try {
-        const page = await ipc.search(after(known.at(-1)));
-        if (own !== turn) return;
-        const fresh = page.filter((post) => !known.some((one) => one.event.id === post.event.id));
-        set({ found: [...known, ...fresh], hasMore: page.length >= PAGE && fresh.length > 0 });
-      } catch (thrown) {
-        if (own === turn) set({ error: ipc.errorOf(thrown) });
-      }
+    more: () => {
+      count = get().found.length + PAGE;
+      return query.load();
+    },
+    settle: async () => {
+      if (timer === null && !get().isSearching) return;
+      if (timer !== null) clearTimeout(timer);
+      await run();
     },
   };
 });

@@ -9,7 +9,7 @@ import * as ipc from "../../ipc";
 import type { PostView } from "../../ipc/bindings";
 import { dropPosts, showCopies } from "./copies";
 import { useHome } from "./home";
-import type { TopicNews } from "../app/news-parts";
+import { onGap, onNews, type TopicNews } from "../app/news";
 import { useView } from "../app/view";
 import { destinationOf, useDrafts } from "../writing/drafts";
 import { useSearch } from "./search";
@@ -55,7 +55,7 @@ function shownElsewhere(topic: string): PostView[] {
 }
 
 /** Whether the mark of an own post may have changed with who has its files. */
-export const hasOtherHolders = ({ delivery, files = [] }: PostView, news: TopicNews): boolean =>
+const hasOtherHolders = ({ delivery, files = [] }: PostView, news: TopicNews): boolean =>
   delivery !== undefined &&
   files.some((file) => {
     const now = news.files.get(file.id) ?? file;
@@ -63,13 +63,12 @@ export const hasOtherHolders = ({ delivery, files = [] }: PostView, news: TopicN
   });
 
 /** Whether the edit or the deletion of an own post may have come further. The page knows no deletion's id. */
-export const hasChangeMoved = (post: PostView, { states }: TopicNews): boolean =>
+const hasChangeMoved = (post: PostView, { states }: TopicNews): boolean =>
   post.deleted_at === null
     ? post.edited !== null && states.has(post.edited.id)
     : states.size > 0 && markOn(post) !== undefined;
 
-/** Call it after the stores have applied the news. */
-export function collectStale(topic: string, news: TopicNews): void {
+function collectStale(topic: string, news: TopicNews): void {
   const { changed, states, files, hasOtherMembers } = news;
   if (changed.size + states.size + files.size + news.posts.length === 0 && !hasOtherMembers) return;
   const arrived = new Set(news.posts.map((post) => post.event.id));
@@ -98,10 +97,15 @@ export function collectStale(topic: string, news: TopicNews): void {
   collect(topic, [...stale, ...shownElsewhere(topic).filter(({ event }) => changed.has(event.id))]);
 }
 
-/** Call it when events of a topic were missed, since any of them may have been a deletion. */
-export function collectShownElsewhere(topic: string): void {
-  collect(topic, shownElsewhere(topic));
-}
+// The stores that this file imports have applied the news by then.
+onNews((news) => news.forEach((part, topic) => collectStale(topic, part)));
+
+// Any of the missed events may have been a deletion.
+onGap((topic) => {
+  for (const { id } of useTopics.getState().topics) {
+    if (topic === null || topic === id) collect(id, shownElsewhere(id));
+  }
+});
 
 function collect(topic: string, stale: readonly PostView[]): void {
   if (stale.length === 0) return;

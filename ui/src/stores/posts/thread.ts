@@ -4,8 +4,8 @@ import { compared } from "../../domain/post";
 import { withCopies, withNames, without, withStates } from "../../domain/window";
 import * as ipc from "../../ipc";
 import type { AppError, PostView } from "../../ipc/bindings";
-import type { TopicNews } from "../app/news-parts";
-import { listening } from "../app/told";
+import { onNews, withNews, type TopicNews } from "../app/news";
+import { screenQuery } from "../app/queries";
 
 type ThreadStore = {
   topic: string | null;
@@ -25,19 +25,15 @@ type ThreadStore = {
 
 const CLOSED = { topic: null, root: null, target: null, posts: [], isLoading: false, error: null };
 
+const query = screenQuery();
+
+async function read(topic: string, root: string): Promise<readonly PostView[]> {
+  const [posts, told] = await withNews(topic, () => ipc.readThread(topic, root));
+  const inOrder: readonly PostView[] = posts.toSorted(compared);
+  return told.reduce((known, part) => applied(known, root, part), inOrder);
+}
+
 export const useThread = create<ThreadStore>((set, get) => {
-  const reading = listening<TopicNews>();
-  const load = async (topic: string, root: string) => {
-    const isStill = () => get().topic === topic && get().root === root;
-    try {
-      const [read, told] = await reading.during(topic, () => ipc.readThread(topic, root));
-      const inOrder: readonly PostView[] = [...read].sort(compared);
-      const posts = told.reduce((known, part) => applied(known, root, part), inOrder);
-      if (isStill()) set({ posts, isLoading: false, error: null });
-    } catch (thrown) {
-      if (isStill()) set({ isLoading: false, error: ipc.errorOf(thrown) });
-    }
-  };
   return {
     ...CLOSED,
     open: async (topic, root, target) => {
@@ -50,20 +46,22 @@ export const useThread = create<ThreadStore>((set, get) => {
         error: null,
         ...(isSame ? {} : { posts: [] }),
       });
-      await load(topic, root);
+      await query.open(() => read(topic, root), {
+        topic,
+        on: ["community"],
+        show: (posts) => set({ posts, isLoading: false, error: null }),
+        fail: (error) => set({ isLoading: false, error }),
+      });
     },
     close: () => {
+      query.close();
       set(CLOSED);
     },
-    reload: async () => {
-      const { topic, root } = get();
-      if (topic !== null && root !== null) await load(topic, root);
-    },
+    reload: query.load,
     apply: (news) => {
       const { topic, root, posts } = get();
       const part = topic === null ? undefined : news.get(topic);
       if (topic === null || root === null || part === undefined) return;
-      reading.record(topic, part);
       const next = applied(posts, root, part);
       if (next !== posts) set({ posts: next });
     },
@@ -75,6 +73,8 @@ export const useThread = create<ThreadStore>((set, get) => {
     },
   };
 });
+
+onNews(useThread.getState().apply);
 
 /** A thread with what was told; the same list if that changes nothing. */
 function applied(

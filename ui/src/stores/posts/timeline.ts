@@ -9,9 +9,9 @@ import { PAGE, type Window } from "../../domain/window";
 import * as ipc from "../../ipc";
 import type { AppError, PostView } from "../../ipc/bindings";
 import { useLink } from "../app/link";
-import type { TopicNews } from "../app/news-parts";
-import { listening } from "../app/told";
+import { onGap, onNews, withNews, type TopicNews } from "../app/news";
 import { seenOf } from "./seen";
+import { useToasts, whileIn } from "../app/toasts";
 
 /** Windows kept, so that going back to a topic is immediate. */
 const TIMELINES_MAX = 3;
@@ -52,6 +52,8 @@ export type Timeline = {
   found: string | null;
   /** Somebody asked for the newest while they were being read. */
   wantsNewest: boolean;
+  /** The arguments of `open`, to repeat it after a failure. */
+  openedWith: [unread: number, own: string | null];
 };
 
 const NEW: Timeline = {
@@ -65,6 +67,7 @@ const NEW: Timeline = {
   anchor: null,
   found: null,
   wantsNewest: false,
+  openedWith: [0, null],
 };
 
 type TimelineStore = {
@@ -96,12 +99,9 @@ type TimelineStore = {
   showPost: (topic: string, id: string) => void;
   /** Reads again what is shown. Tells whether posts between the old ones and the new ones are left out. */
   reload: (topic: string) => Promise<boolean>;
-  /** Reads again after roles have changed: posts may have come or gone anywhere in the timeline. */
-  recheck: (topic: string) => Promise<void>;
   follow: (topic: string, isFollowing: boolean) => void;
   keepAnchor: (topic: string, anchor: Timeline["anchor"]) => void;
   clearDivider: (topic: string) => void;
-  clearError: (topic: string) => void;
   apply: (news: ReadonlyMap<string, TopicNews>) => void;
   copies: (topic: string, posts: readonly PostView[]) => void;
   drop: (topic: string, gone: ReadonlySet<string>) => void;
@@ -129,10 +129,9 @@ export const useTimeline = create<TimelineStore>((set, get) => {
     if (window !== null) put(topic, { ...NEW, window, isLoaded: true });
     return window !== null;
   };
-  const reading = listening<TopicNews>();
   /** The newest page, with what is told while it is read. */
   const newest = async (topic: string, limit = PAGE) => {
-    const [posts, told] = await reading.during(topic, () => page(topic, null, limit));
+    const [posts, told] = await withNews(topic, () => page(topic, null, limit));
     const window = windows.withNewest(posts, limit);
     return told.reduce(applied, { ...NEW, window, isLoaded: true }).window;
   };
@@ -152,7 +151,7 @@ export const useTimeline = create<TimelineStore>((set, get) => {
     }
     const ofOthers = (posts: readonly PostView[]) =>
       posts.filter((post) => canBeUnread(post, own)).length;
-    const [found, told] = await reading.during(topic, async () => {
+    const [found, told] = await withNews(topic, async () => {
       let window = windows.EMPTY;
       let passed = 0;
       while (window.hasOlder && passed < unread + ABOVE) {
@@ -177,7 +176,7 @@ export const useTimeline = create<TimelineStore>((set, get) => {
   /** A window with the post in its middle; the newest posts if the node does not have it. */
   const around = async (topic: string, id: string): Promise<Window> => {
     try {
-      const [[above, below], told] = await reading.during(topic, () =>
+      const [[above, below], told] = await withNews(topic, () =>
         Promise.all([page(topic, id, AROUND), ipc.readFrom(topic, id, AROUND)]),
       );
       const window = windows.withNewer(windows.withNewest(above, AROUND), below, AROUND);
@@ -206,7 +205,7 @@ export const useTimeline = create<TimelineStore>((set, get) => {
       const timelines = Object.fromEntries(
         Object.entries(get().timelines).filter(([name]) => opened.includes(name)),
       );
-      timelines[topic] = known ?? NEW;
+      timelines[topic] = { ...(known ?? NEW), openedWith: [unread, own] };
       set({ opened, timelines });
       if (wanted?.topic !== topic && known?.isLoaded !== true && showKept(topic)) return;
       if (wanted?.topic === topic) {
@@ -311,9 +310,7 @@ export const useTimeline = create<TimelineStore>((set, get) => {
       if (loading !== null || windows.reachesNewest(window) || last === undefined) return;
       put(topic, { loading: "newer" });
       try {
-        const [read, told] = await reading.during(topic, () =>
-          ipc.readFrom(topic, last.event.id, PAGE),
-        );
+        const [read, told] = await withNews(topic, () => ipc.readFrom(topic, last.event.id, PAGE));
         const now = of(topic);
         // The reader may have gone elsewhere in the topic meanwhile.
         const isJoined = now.window.posts.some((post) => post.event.id === last.event.id);
@@ -345,44 +342,30 @@ export const useTimeline = create<TimelineStore>((set, get) => {
     },
     reload: async (topic) => {
       const { isFollowing, window } = of(topic);
-      if (!isFollowing) {
-        const ids = window.posts.slice(-PAGE).map((post) => post.event.id);
+      try {
+        if (isFollowing) {
+          const read = await newest(topic);
+          put(topic, { window: read, error: null });
+          return !windows.joins(window, read.posts);
+        }
         put(topic, { window: windows.withGapBelow(window) });
-        try {
-          get().copies(topic, await ipc.readSome(topic, ids));
-          // A post that came late belongs between those that are held.
-          const latest = await page(topic, null);
-          put(topic, { window: windows.withArrived(of(topic).window, latest, false).window });
-        } catch (thrown) {
-          failed(topic, thrown);
-        }
-        return false;
-      }
-      try {
-        const read = await newest(topic);
-        put(topic, { window: read, error: null });
-        return !windows.joins(window, read.posts);
-      } catch (thrown) {
-        failed(topic, thrown);
-        return false;
-      }
-    },
-    recheck: async (topic) => {
-      const { isFollowing, window } = of(topic);
-      const ids = isFollowing ? [] : window.posts.map((post) => post.event.id);
-      const gone = new Set(ids);
-      try {
-        while (ids.length > 0) {
-          const read = await ipc.readSome(topic, ids.splice(-PAGE));
-          for (const post of read) gone.delete(post.event.id);
+        // Any post that is held may have been edited, deleted or hidden.
+        for (const ids = window.posts.map((post) => post.event.id); ids.length > 0;) {
+          const asked = ids.splice(-PAGE);
+          const read = await ipc.readSome(topic, asked);
           get().copies(topic, read);
+          const gone = new Set(asked);
+          for (const post of read) gone.delete(post.event.id);
+          get().drop(topic, gone);
         }
+        // A post that came late belongs between those that are held.
+        const latest = await page(topic, null);
+        const { window: joined } = windows.withArrived(of(topic).window, latest, false);
+        put(topic, { window: joined, error: null });
       } catch (thrown) {
         failed(topic, thrown);
-        return;
       }
-      get().drop(topic, gone);
-      await get().reload(topic);
+      return false;
     },
     follow: (topic, isFollowing) => {
       if (of(topic).isFollowing === isFollowing) return;
@@ -395,14 +378,10 @@ export const useTimeline = create<TimelineStore>((set, get) => {
       const { divider, found } = of(topic);
       if (divider !== null || found !== null) put(topic, { divider: null, found: null });
     },
-    clearError: (topic) => {
-      put(topic, { error: null });
-    },
     apply: (news) => {
       const { timelines } = get();
       let changed: Record<string, Timeline> | null = null;
       for (const [topic, part] of news) {
-        reading.record(topic, part);
         const timeline = timelines[topic];
         if (timeline === undefined) continue;
         const next = applied(timeline, part);
@@ -425,6 +404,35 @@ export const useTimeline = create<TimelineStore>((set, get) => {
       set({ timelines, opened: get().opened.filter((name) => name !== topic) });
     },
   };
+});
+
+onNews(useTimeline.getState().apply);
+
+/** The topics whose timelines wait to be read again. */
+const outdated = new Set<string>();
+let reloading: Promise<void> | null = null;
+
+/** Reads each timeline once, for however many gaps came meanwhile. */
+async function reloadOutdated(): Promise<void> {
+  for (const topic of outdated) {
+    outdated.delete(topic);
+    const { timelines, open, reload } = useTimeline.getState();
+    const timeline = timelines[topic];
+    if (timeline === undefined) continue;
+    if (!timeline.isLoaded && timeline.error !== null) {
+      await open(topic, ...timeline.openedWith);
+    } else if ((await reload(topic)) && whileIn(topic)()) {
+      useToasts
+        .getState()
+        .show({ kind: "trying", text: (t) => t.manyAtOnce, key: "many", lasts: whileIn(topic) });
+    }
+  }
+}
+
+onGap((topic) => {
+  for (const one of useTimeline.getState().opened)
+    if (topic === null || topic === one) outdated.add(one);
+  return (reloading ??= reloadOutdated().finally(() => (reloading = null)));
 });
 
 function applied(timeline: Timeline, news: TopicNews): Timeline {

@@ -1,14 +1,10 @@
 // Who joined a private topic with whose invite, by the logs of the topics. They are read only
 // while the inbox is open: a join is not counted as new.
-import { create } from "zustand";
 import { isArrival } from "../../domain/changes";
 import { isMember } from "../../domain/groups";
-import { paced, type Paced } from "../../domain/pace";
 import * as ipc from "../../ipc";
 import type { AuthorView, LogEntryView } from "../../ipc/bindings";
 import { useTopics } from "../topics/topics";
-
-const REFRESH_MS = 1000;
 
 export type Join = {
   id: string;
@@ -29,16 +25,12 @@ function joinsIn(topic: string, log: readonly LogEntryView[]): Join[] {
   });
 }
 
-export const useJoins = create<{ joins: readonly Join[]; refresh: Paced }>((set) => {
-  const load = async () => {
-    const topics = useTopics
-      .getState()
-      .topics.filter((topic) => isMember(topic) && topic.talk === undefined);
-    // A topic that was left meanwhile has no log.
-    const read = await Promise.allSettled(
-      topics.map(async ({ id }) => joinsIn(id, (await ipc.topicLog(id)).log)),
-    );
-    set({ joins: read.flatMap((one) => (one.status === "fulfilled" ? one.value : [])) });
-  };
-  return { joins: [], refresh: paced(REFRESH_MS, load) };
-});
+export async function readJoins(): Promise<Join[]> {
+  const { topics } = useTopics.getState();
+  const groups = topics.filter((topic) => isMember(topic) && topic.talk === undefined);
+  // A topic that was left meanwhile has no log.
+  const read = await Promise.allSettled(
+    groups.map(async ({ id }) => joinsIn(id, (await ipc.topicLog(id)).log)),
+  );
+  return read.flatMap((one) => (one.status === "fulfilled" ? one.value : []));
+}

@@ -1,23 +1,16 @@
 // The members who have lost a device, and wait for the user to confirm their new key.
 import { create } from "zustand";
-import { paced, type Paced } from "../../domain/pace";
-import { keptIfSame } from "../../domain/same";
 import * as ipc from "../../ipc";
 import type { KeyRequestView } from "../../ipc/bindings";
+import { MEMBERS, standingQuery, type Followed } from "../app/queries";
 
-const REFRESH_MS = 1000;
+type KeyRequestsStore = Followed & { requests: readonly KeyRequestView[] };
 
-type KeyRequestsStore = { requests: readonly KeyRequestView[]; refresh: Paced };
-
-export const useKeyRequests = create<KeyRequestsStore>((set, get) => {
-  const load = async () => {
-    try {
-      const now = await ipc.keyRequests();
-      const requests = keptIfSame(get().requests, now);
-      if (requests !== get().requests) set({ requests });
-    } catch {
-      // The last answer stays until the next refresh.
-    }
-  };
-  return { requests: [], refresh: paced(REFRESH_MS, load) };
-});
+export const useKeyRequests = create<KeyRequestsStore>((set) => ({
+  requests: [],
+  ...standingQuery(ipc.keyRequests, {
+    start: "later",
+    on: ["key_requests", "inbox", "invited", ...MEMBERS],
+    show: (requests) => set({ requests }),
+  }),
+}));

@@ -103,12 +103,12 @@ function reloadMoved(
   const earlier = new Map(before.map((topic) => [topic.id, predecessorOf(topic)]));
   for (const topic of topics) {
     if (!earlier.has(topic.id) || earlier.get(topic.id) === predecessorOf(topic)) continue;
-    const { opened, open, recheck } = useTimeline.getState();
+    const { opened, open, reload } = useTimeline.getState();
     // Unread earlier posts stand above what was seen of the new topic.
     const unread = predecessorOf(topic) === undefined ? 0 : unreadAfterMark(topic);
     if (unread > 0) forgetSeen(topic.id);
     if (opened.includes(topic.id)) {
-      void recheck(topic.id).then(() => (unread > 0 ? open(topic.id, unread, own) : undefined));
+      void reload(topic.id).then(() => (unread > 0 ? open(topic.id, unread, own) : undefined));
     }
     if (useGallery.getState().topic === topic.id) useGallery.getState().reload();
     usePins.getState().refresh();
@@ -120,14 +120,14 @@ function reloadMoved(
  * this device hears late marks posts too.
  */
 function reloadMarked(topics: readonly TopicView[], before: readonly TopicView[]): void {
-  const { opened, recheck } = useTimeline.getState();
+  const { opened, reload } = useTimeline.getState();
   for (const topic of topics) {
     const { id, replaced } = topic;
     const known = before.find((one) => one.id === id);
     if (known === undefined) continue;
     const hasSameNotice = known.replaced?.by.pubkey === replaced?.by.pubkey;
     if (hasSameNotice && timerRevision(known) === timerRevision(topic)) continue;
-    if (opened.includes(id)) void recheck(id);
+    if (opened.includes(id)) void reload(id);
     if (useThread.getState().topic === id) void useThread.getState().reload();
   }
 }

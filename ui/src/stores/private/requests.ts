@@ -3,7 +3,6 @@
 import { create } from "zustand";
 import { useShallow } from "zustand/react/shallow";
 import { isolated, nameOf } from "../../domain/names";
-import { paced, type Paced } from "../../domain/pace";
 import * as ipc from "../../ipc";
 import type { AuthorView, RequestView, TopicView } from "../../ipc/bindings";
 import { useContacts } from "../people/contacts";
@@ -15,25 +14,22 @@ import { useTopics } from "../topics/topics";
 import { useView } from "../app/view";
 import { useDrafts } from "../writing/drafts";
 import { sendDraft } from "../writing/sending";
+import { MEMBERS, standingQuery, type Followed } from "../app/queries";
 
-const REFRESH_MS = 1000;
-
-type RequestsStore = {
+type RequestsStore = Followed & {
   /** Of people whom one knows first. */
   requests: readonly RequestView[];
-  refresh: Paced;
 };
 
-export const useRequests = create<RequestsStore>((set) => {
-  const load = async () => {
-    try {
-      set({ requests: await ipc.requests() });
-    } catch {
-      // Those on screen stay; the inbox says what is wrong.
-    }
-  };
-  return { requests: [], refresh: paced(REFRESH_MS, load) };
-});
+export const useRequests = create<RequestsStore>((set) => ({
+  requests: [],
+  ...standingQuery(ipc.requests, {
+    start: "later",
+    // A newcomer's request has no event of its own, and those of a hidden person go.
+    on: ["inbox", "key_requests", "invited", "community", "newcomers", ...MEMBERS],
+    show: (requests) => set({ requests }),
+  }),
+}));
 
 /** Whether this person asks for a new talk in place of the present one. */
 export function asksToRestart(requests: readonly RequestView[], person: AuthorView): boolean {

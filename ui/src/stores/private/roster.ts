@@ -1,8 +1,7 @@
 // Who belongs to the private topics that were on screen: members, invites, the log. Asked
 // again at most once a second, and only about the topic on screen.
+import { replaceEqualDeep } from "@tanstack/react-query";
 import { create } from "zustand";
-import { paced, type Paced } from "../../domain/pace";
-import { keptIfSame } from "../../domain/same";
 import * as ipc from "../../ipc";
 import type {
   Access,
@@ -16,8 +15,7 @@ import type {
 import { useTopics } from "../topics/topics";
 import { useUnheard } from "./unheard";
 import { useView } from "../app/view";
-
-const REFRESH_MS = 1000;
+import { MEMBERS, PEERS, screenQuery, standingQuery, type EventKind } from "../app/queries";
 
 export type Roster = {
   members: readonly MemberView[];
@@ -38,7 +36,7 @@ type RosterStore = {
   /** By topic id. */
   rosters: Readonly<Record<string, Roster>>;
   /** Asks about the topic on screen, if it is private. */
-  refresh: Paced;
+  refresh: () => void;
   /** Asks about this topic, and returns once the answer is here. */
   load: (topic: string) => Promise<void>;
   /** Changes who belongs to the topic, and asks anew. Returns why it did not work. */
@@ -46,57 +44,50 @@ type RosterStore = {
   forget: (topic: string) => void;
 };
 
-const NOBODY: Roster = {
-  members: [],
-  warnings: [],
-  left: [],
-  lockedOut: [],
-  access: null,
-  invites: [],
-  closedInvites: [],
-  log: [],
-};
+async function read(topic: string): Promise<[string, Roster]> {
+  const [{ members, left, access, ...view }, invites, { log }] = await Promise.all([
+    ipc.members(topic),
+    ipc.invites(topic),
+    ipc.topicLog(topic),
+  ]);
+  const roster = {
+    members,
+    warnings: [...(view.loss_warnings ?? []), ...(view.warnings ?? [])],
+    left,
+    lockedOut: view.locked_out ?? [],
+    access,
+    invites: invites.filter((one) => !one.is_closed),
+    closedInvites: invites.filter((one) => one.is_closed),
+    log,
+  };
+  return [topic, roster];
+}
+
+/** The topic on screen, if it is private. */
+const shownTopic = () =>
+  useTopics
+    .getState()
+    .topics.find(
+      ({ id, visibility }) => id === useView.getState().topic && visibility === "private",
+    )?.id;
 
 export const useRoster = create<RosterStore>((set, get) => {
-  const load = async (topic: string) => {
-    try {
-      const [{ members, left, access, ...view }, invites, { log }] = await Promise.all([
-        ipc.members(topic),
-        ipc.invites(topic),
-        ipc.topicLog(topic),
-      ]);
-      const warnings = [...(view.loss_warnings ?? []), ...(view.warnings ?? [])];
-      const before = get().rosters[topic] ?? NOBODY;
-      const now: Roster = {
-        members: keptIfSame(before.members, members),
-        warnings: keptIfSame(before.warnings, warnings),
-        left: keptIfSame(before.left, left),
-        lockedOut: keptIfSame(before.lockedOut, view.locked_out ?? []),
-        access,
-        invites: keptIfSame(
-          before.invites,
-          invites.filter((one) => !one.is_closed),
-        ),
-        closedInvites: keptIfSame(
-          before.closedInvites,
-          invites.filter((one) => one.is_closed),
-        ),
-        log: keptIfSame(before.log, log),
-      };
-      const parts = Object.keys(now) as (keyof Roster)[];
-      const isNew = before === NOBODY || parts.some((part) => now[part] !== before[part]);
-      if (isNew) set({ rosters: { ...get().rosters, [topic]: now } });
-    } catch {
-      // What was known last stays on screen; the next event asks again.
-    }
+  const show = ([topic, roster]: [string, Roster]) =>
+    set({ rosters: replaceEqualDeep(get().rosters, { ...get().rosters, [topic]: roster }) });
+  const readShown = async () => {
+    const topic = shownTopic();
+    return topic === undefined ? null : read(topic);
   };
+  const on: EventKind[] = [...PEERS, ...MEMBERS, "profile"];
+  const shown = standingQuery(readShown, { start: "later", on, show });
+  const other = screenQuery();
+  const load = (topic: string) =>
+    topic === shownTopic()
+      ? shown.load()
+      : other.open(() => read(topic), { on: MEMBERS, topic, show });
   return {
     rosters: {},
-    refresh: paced(REFRESH_MS, async () => {
-      const { topic: id } = useView.getState();
-      const topic = useTopics.getState().topics.find((one) => one.id === id);
-      if (topic?.visibility === "private") await load(topic.id);
-    }),
+    refresh: shown.refresh,
     load,
     change: async (topic, act) => {
       try {

@@ -2,45 +2,38 @@
 // leave. Tells the user when one has.
 import { create } from "zustand";
 import { isolated, titleOf } from "../../domain/names";
-import { paced, type Paced } from "../../domain/pace";
-import { keptIfSame } from "../../domain/same";
 import * as ipc from "../../ipc";
 import type { HeardView, TopicView } from "../../ipc/bindings";
 import { leftTopic } from "../topics/left";
 import { useToasts } from "../app/toasts";
 import { useTopics } from "../topics/topics";
 import { useView } from "../app/view";
+import { JOINS, MEMBERS, PEERS, standingQuery, type Followed } from "../app/queries";
 
-const REFRESH_MS = 1000;
-
-type UnheardStore = {
+type UnheardStore = Followed & {
   topics: readonly HeardView[];
-  refresh: Paced;
   /** Adds a topic at once, so that the user is told even if a member hears before the next refresh. */
   watch: (view: HeardView) => void;
 };
 
-export const useUnheard = create<UnheardStore>((set, get) => {
-  const load = async () => {
-    try {
-      const now = await ipc.unheard();
-      const before = get().topics;
-      const topics = keptIfSame(before, now);
-      if (topics !== before) set({ topics });
-      const gone = before.filter((old) => !now.some((one) => one.topic_id === old.topic_id));
-      await Promise.all(gone.map(announce));
-    } catch {
+export const useUnheard = create<UnheardStore>((set, get) => ({
+  topics: [],
+  ...standingQuery(ipc.unheard, {
+    start: "later",
+    on: [...PEERS, ...MEMBERS, ...JOINS],
+    show: (topics) => {
+      const gone = get().topics.filter(
+        (old) => !topics.some((one) => one.topic_id === old.topic_id),
+      );
+      set({ topics });
       // The node cannot tell about an erased topic.
-    }
-  };
-  return {
-    topics: [],
-    refresh: paced(REFRESH_MS, load),
-    watch: (view) => {
-      set({ topics: [...get().topics.filter((one) => one.topic_id !== view.topic_id), view] });
+      void Promise.allSettled(gone.map(announce));
     },
-  };
-});
+  }),
+  watch: (view) => {
+    set({ topics: [...get().topics.filter((one) => one.topic_id !== view.topic_id), view] });
+  },
+}));
 
 /** The user makes no change in a talk. The checklist tells of a device that was removed from one. */
 const isTalk = (joined: readonly TopicView[], id: string): boolean =>

@@ -1,78 +1,66 @@
 // The communities of the topics in which the user follows a founder, and what the inbox says of them.
 import { create } from "zustand";
 import { isolated, titleOf } from "../../domain/names";
-import { paced } from "../../domain/pace";
-import { isSame } from "../../domain/same";
 import * as ipc from "../../ipc";
-import type { CircleRole, CommunityNews, CommunityView, TopicId } from "../../ipc/bindings";
-import { useEntries } from "../entries/entries";
-import { useMembers } from "../people/members";
-import { useHome } from "../posts/home";
-import { useInbox } from "../posts/inbox";
-import { usePins } from "../posts/pins";
-import { useThread } from "../posts/thread";
-import { useTimeline } from "../posts/timeline";
-import { useRequests } from "../private/requests";
+import type {
+  CircleRole,
+  CommunityNews,
+  CommunityView,
+  TopicId,
+  TopicView,
+} from "../../ipc/bindings";
 import { useToasts } from "../app/toasts";
 import { useTopics } from "./topics";
 import { useView } from "../app/view";
-
-const REFRESH_MS = 1000;
+import { standingQuery, type EventKind } from "../app/queries";
+import { publishEvents } from "../app/news";
 
 type CommunityStore = {
   byTopic: Readonly<Record<TopicId, CommunityView | undefined>>;
   news: readonly CommunityNews[];
-  /** Grows whenever roles or newcomers may have changed. Open lists read again. */
-  turn: number;
 };
 
-export const useCommunities = create<CommunityStore>(() => ({ byTopic: {}, news: [], turn: 0 }));
+export const useCommunities = create<CommunityStore>(() => ({ byTopic: {}, news: [] }));
 
 export const useCommunity = (topic: TopicId | null): CommunityView | undefined =>
   useCommunities(({ byTopic }) => byTopic[topic ?? ""]);
 
-/** The topics to read again, and whether their posts may have changed too. */
-const outdated = new Map<TopicId, boolean>();
+/** The events after which roles or newcomers may have changed. */
+export const ROLES: EventKind[] = ["community", "newcomers"];
 
-const readOutdated = paced(REFRESH_MS, () => {
-  const topics = [...outdated];
-  outdated.clear();
-  for (const [topic, hasOtherPosts] of topics) {
-    void load(topic);
-    if (hasOtherPosts) readPosts(topic);
-  }
-  useCommunities.setState(({ turn }) => ({ turn: turn + 1 }));
-  // A newcomer's request has no event of its own, and those of a hidden person go.
-  if (topics.length > 0) useRequests.getState().refresh();
-  void loadNews();
+async function read() {
+  const followed = useTopics.getState().topics.filter(({ founder }) => founder !== undefined);
+  const { byTopic } = useCommunities.getState();
+  // A topic may have been left just now, which must not keep the others back.
+  const one = async ({ id }: TopicView) =>
+    [id, (await ipc.community(id).catch(() => byTopic[id])) ?? undefined] as const;
+  return Object.fromEntries(await Promise.all(followed.map(one)));
+}
+
+standingQuery(read, {
+  start: "first",
+  // The panel shows the names of hosts.
+  on: [...ROLES, "inbox", "profile"],
+  show: (byTopic) => {
+    const before = useCommunities.getState().byTopic;
+    useCommunities.setState({ byTopic });
+    for (const [topic, now] of Object.entries(byTopic)) {
+      const old = before[topic];
+      if (now === undefined || old?.founder.pubkey !== now.founder.pubkey) continue;
+      if (old.role !== now.role) tellRole(topic, old.role, now.role);
+    }
+  },
 });
 
-export function refreshCommunity(topic: TopicId, hasOtherPosts: boolean): void {
-  outdated.set(topic, hasOtherPosts || outdated.get(topic) === true);
-  readOutdated();
-}
+standingQuery(ipc.communityNews, {
+  start: "later",
+  on: [...ROLES, "inbox"],
+  show: (news) => useCommunities.setState({ news }),
+});
 
-/** Reads all communities again, without their posts. */
-export function refreshCommunities(): void {
-  for (const { id, founder } of useTopics.getState().topics) {
-    if (founder !== undefined) refreshCommunity(id, false);
-  }
-  // A founder's offer belongs to a topic without one.
-  readOutdated();
-}
-
-async function load(topic: TopicId): Promise<void> {
-  // After a failure the panel stays as it is. The timeline says what is wrong.
-  const now = await ipc.community(topic).catch(() => undefined);
-  if (now === undefined) return;
-  const { byTopic } = useCommunities.getState();
-  const before = byTopic[topic];
-  const community = now ?? undefined;
-  if (isSame(before, community)) return;
-  useCommunities.setState({ byTopic: { ...byTopic, [topic]: community } });
-  if (now !== null && before?.founder.pubkey === now.founder.pubkey && before.role !== now.role) {
-    tellRole(topic, before.role, now.role);
-  }
+/** Reads a community again after the user has changed it, as the node's event would. */
+export function refreshCommunity(topic_id: TopicId, hasOtherPosts: boolean): void {
+  publishEvents([{ type: hasOtherPosts ? "community" : "newcomers", topic: null, topic_id }]);
 }
 
 function tellRole(topic: TopicId, before: CircleRole, role: CircleRole): void {
@@ -85,25 +73,6 @@ function tellRole(topic: TopicId, before: CircleRole, role: CircleRole): void {
     text: ({ community: c }) =>
       isWelcome ? c.welcomedYou : c.became[role](isolated(titleOf(view))),
   });
-}
-
-function readPosts(topic: TopicId): void {
-  useTopics.getState().refresh();
-  useInbox.getState().refresh();
-  usePins.getState().refresh();
-  useMembers.getState().refresh();
-  void useEntries.getState().reload(topic);
-  if (useTimeline.getState().opened.includes(topic)) void useTimeline.getState().recheck(topic);
-  if (useThread.getState().topic === topic) void useThread.getState().reload();
-  if (useView.getState().screen === "home") void useHome.getState().open();
-}
-
-async function loadNews(): Promise<void> {
-  // After a failure the next change reads them again.
-  const news = await ipc.communityNews().catch(() => null);
-  if (news !== null && !isSame(news, useCommunities.getState().news)) {
-    useCommunities.setState({ news });
-  }
 }
 
 /** Marks these items of the inbox as read. */
@@ -122,7 +91,6 @@ export const countNews = ({ news }: CommunityStore): number =>
 
 /** Follows the founders of the joined topics until the returned function is called. */
 export function watchFounders(): () => void {
-  refreshCommunities();
   return useTopics.subscribe(({ topics }, before) => {
     const founderIn = (list: typeof topics, topic: TopicId) =>
       list.find(({ id }) => id === topic)?.founder?.pubkey;

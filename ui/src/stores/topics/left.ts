@@ -1,28 +1,24 @@
 // The private topics that the user has left. They stay readable until they are erased.
 import { create } from "zustand";
-import { paced, type Paced } from "../../domain/pace";
-import { keptIfSame } from "../../domain/same";
 import * as ipc from "../../ipc";
 import type { LeftTopicView, TopicId, TopicView } from "../../ipc/bindings";
-
-const REFRESH_MS = 1000;
+import { JOINS, standingQuery, type Followed } from "../app/queries";
 
 export type LeftTopic = TopicView & LeftTopicView;
 
-type LeftStore = { topics: readonly LeftTopic[]; load: () => Promise<void>; refresh: Paced };
+type LeftStore = Followed & { topics: readonly LeftTopic[]; isLoaded: boolean };
 
-export const useLeft = create<LeftStore>((set, get) => {
-  const load = async () => {
-    try {
-      const all = (await ipc.leftTopics()).map((left) => ({ ...STOPPED, ...left }));
-      const topics = keptIfSame(get().topics, all);
-      if (topics !== get().topics) set({ topics });
-    } catch {
-      // The list on screen stays.
-    }
-  };
-  return { topics: [], load, refresh: paced(REFRESH_MS, load) };
-});
+const read = async () => (await ipc.leftTopics()).map((left) => ({ ...STOPPED, ...left }));
+
+export const useLeft = create<LeftStore>((set) => ({
+  topics: [],
+  isLoaded: false,
+  ...standingQuery(read, {
+    start: "later",
+    on: JOINS,
+    show: (topics) => set({ topics, isLoaded: true }),
+  }),
+}));
 
 export const leftTopic = (id: TopicId | null): LeftTopic | undefined =>
   useLeft.getState().topics.find((topic) => topic.id === id);

@@ -4,22 +4,30 @@ import type { NotifyLevel, TopicId, TopicView } from "../../ipc/bindings";
 import { handOver } from "../app/handover";
 import { changed, useArrangement, type Arrangement } from "./arrangement";
 import { useToasts } from "../app/toasts";
+import { standingQuery } from "../app/queries";
+import { saveDrafts } from "../writing/drafts";
 
 /** The longest wait for the end of a mute. A longer timer would be late after the computer has slept. */
 const RELOAD_MS_MAX = 60_000;
 /** The wait if a mute should have ended by this page's clock, but has not by the node's. */
 const RELOAD_OVERDUE_MS = 5000;
 
-/** Counts changes and loads, so that only the latest load is shown. */
-let version = 0;
 let reloadTimer: ReturnType<typeof setTimeout> | undefined;
 
-export async function loadPreferences(): Promise<void> {
-  const own = (version += 1);
-  if (!(await handOver())) return;
-  // After a failure the arrangement keeps its copy.
-  const all = await ipc.topicPreferences().catch(() => null);
-  if (all !== null && own === version) {
+/** Counts the user's changes, so that an answer from before one is not shown. */
+let version = 0;
+
+async function read() {
+  const before = version;
+  const all = (await handOver()) ? await ipc.topicPreferences() : null;
+  return before === version ? all : null;
+}
+
+export const loadPreferences = standingQuery(read, {
+  start: "later",
+  on: ["preferences"],
+  paceMs: 0,
+  show: (all) => {
     const ends = all.flatMap(({ topic_id, muted_until }) =>
       muted_until === undefined ? [] : [[topic_id, Date.parse(muted_until)] as const],
     );
@@ -28,9 +36,12 @@ export async function loadPreferences(): Promise<void> {
       mutedUntil: Object.fromEntries(ends),
       notices: Object.fromEntries(all.map((one) => [one.topic_id, one.notify])),
     });
-  }
-  reloadWhenMuteEnds();
-}
+    reloadWhenMuteEnds();
+    // The handover is done, and may have left drafts to save.
+    void saveDrafts();
+  },
+  fail: reloadWhenMuteEnds,
+}).load;
 
 /** No event tells of the end of a mute. The page asks again, because the node's clock decides. */
 function reloadWhenMuteEnds(): void {

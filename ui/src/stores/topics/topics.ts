@@ -2,21 +2,19 @@
 import { create } from "zustand";
 import { isMember } from "../../domain/groups";
 import { titleOf } from "../../domain/names";
-import { paced, type Paced } from "../../domain/pace";
 import { keptIfSame } from "../../domain/same";
 import { unreadAfterMark } from "../../domain/unread";
 import * as ipc from "../../ipc";
-import type { AppError, AuthorView, TopicId, TopicView } from "../../ipc/bindings";
+import type { AppError, AuthorView, NodeEvent, TopicId, TopicView } from "../../ipc/bindings";
 import { rememberInviter } from "../private/inviters";
 import { readInTopic } from "../posts/inbox";
 import { useLeft, useLeftTopic } from "./left";
 import { forgetReadMentions, useMentions } from "../posts/mentions";
 import { arranged, useArrangement } from "./arrangement";
 import { useUnheard } from "../private/unheard";
+import { JOINS, MEMBERS, PEERS, standingQuery, type Followed } from "../app/queries";
 
-const REFRESH_MS = 1000;
-
-type TopicsStore = {
+type TopicsStore = Followed & {
   topics: readonly TopicView[];
   isLoaded: boolean;
   /** The times that order the list while it is held; null while it follows new posts. */
@@ -24,7 +22,6 @@ type TopicsStore = {
   /** Keeps new posts from reordering the list, or ends that. */
   holdOrder: (isHeld: boolean) => void;
   set: (topics: readonly TopicView[]) => void;
-  refresh: Paced;
   /** Joins by name. Only `isPublic` joins the public topic of a name that could mean a private one. */
   join: (name: string, isPublic: boolean) => Promise<TopicView | AppError>;
   joinByLink: (link: string, isPublic: boolean) => Promise<TopicView | AppError>;
@@ -63,15 +60,32 @@ const sorted = (topics: readonly TopicView[]): TopicView[] =>
     useTopics.getState().heldTimes ?? lastPostTimes(topics),
   );
 
+/** Leaves out the frequent events about posts and files that the list does not show. */
+function mayChangeList(event: NodeEvent): boolean {
+  const topic = useTopics.getState().topics.find(({ id }) => id === event.topic_id);
+  const last = topic?.last_post;
+  if (event.type === "file") return last?.files?.some(({ id }) => id === event.file.id) === true;
+  if (event.type !== "post_state") return true;
+  return (
+    last?.delivery !== undefined || last?.event.id === event.id || topic?.dated_ahead !== undefined
+  );
+}
+
 export const useTopics = create<TopicsStore>((set, get) => {
-  const load = async () => {
-    try {
-      get().set(await ipc.topics());
-    } catch {
-      // The list on screen stays; whatever is wrong with the node is told where it is met.
-    }
-  };
-  const refresh = paced(REFRESH_MS, load);
+  const { load, refresh } = standingQuery(ipc.topics, {
+    start: "later",
+    on: [
+      ...(["post", "post_changed", "post_state", "file", "read", "profile", "community"] as const),
+      ...(["state", "sync", "storage", "unknown_to"] as const),
+      // A view says whether it is marked as unread, and has the lines of a talk that has not opened.
+      ...(["preferences", "inbox", "names"] as const),
+      ...PEERS,
+      ...MEMBERS,
+      ...JOINS,
+    ],
+    when: mayChangeList,
+    show: (topics) => get().set(topics),
+  });
   const added = async (add: () => Promise<TopicView>): Promise<TopicView | AppError> => {
     try {
       const topic = await add();
@@ -125,6 +139,7 @@ export const useTopics = create<TopicsStore>((set, get) => {
         else void forgetReadMentions(id);
       }
     },
+    load,
     refresh,
     join: (name, isPublic) => added(() => ipc.joinTopic(name, isPublic)),
     joinByLink: (link, isPublic) => added(() => ipc.joinByLink(link, isPublic)),

@@ -18,6 +18,7 @@ import {
 } from "../files/attachments";
 import { draftKey, useDrafts, type Destination } from "./drafts";
 import { forget, keepAnyway, keptUnder, storageKey } from "../app/storage";
+import { onNews } from "../app/news";
 
 export type Message = Destination & {
   /** Its key in the storage, and the owner of its files. Messages leave in the order of their keys. */
@@ -164,7 +165,7 @@ export function changeMessage(key: string, change: Partial<Message>): void {
 }
 
 /** Records the messages whose posts have overtaken their answers, so that none shows twice. */
-export function recordOwnPosts(topic: TopicId, posts: readonly PostView[]): void {
+function recordOwnPosts(topic: TopicId, posts: readonly PostView[]): void {
   for (const { key, text, tried, ...message } of useOutbox.getState().messages) {
     const isIt = (post: PostView) =>
       post.delivery !== undefined &&
@@ -174,6 +175,8 @@ export function recordOwnPosts(topic: TopicId, posts: readonly PostView[]): void
     changeMessage(key, { tried: { ...tried, isInTimeline: true } });
   }
 }
+
+onNews((news) => news.forEach(({ posts }, topic) => recordOwnPosts(topic, posts)));
 
 /** Takes a message out of the outbox. Returns the files that it has not posted. */
 export function removeMessage({ key, filesPosted = 0 }: Message): readonly Attachment[] {

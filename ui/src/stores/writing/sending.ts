@@ -23,7 +23,7 @@ import {
 } from "../files/attachments";
 import { sendChanges } from "./changes";
 import { ask, draftKey, useDrafts, type Destination } from "./drafts";
-import { noNews } from "../app/news-parts";
+import { noNews } from "../app/news";
 import {
   addMessage,
   changeMessage,
