@@ -3,6 +3,7 @@
 
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use kukuri_domain::{ClockView, TopicRef, peer::SourceKind};
+use kukuri_protocol::membership::awaited_inviter;
 
 use super::list::VIEWS_AT_ONCE;
 use crate::{
@@ -180,7 +181,7 @@ fn cannot_call(explained: &ExplainView, is_refused: bool) -> bool {
 impl Stored {
     pub(crate) async fn load_status(&self) -> Result<StatusView, Failure> {
         let mut topics = self.list_topic_views().await?;
-        self.mark_removed(&mut topics).await?;
+        self.mark_outside(&mut topics).await?;
         let mut status = self.build_status(topics, self.get_own_author().await?);
         if let Some(clock) = self.load_clock_dispute().await? {
             status.clock = clock;
@@ -188,17 +189,18 @@ impl Stored {
         Ok(status)
     }
 
-    /// Marks the private topics whose stored membership log shows that this device was removed. The other standings,
-    /// such as waiting to be let in, change as soon as a member answers, so only a running node reports them.
-    async fn mark_removed(&self, topics: &mut [TopicView]) -> Result<(), Failure> {
+    /// Marks the private topics in which this device has no place by the stored membership log: it was removed, or it
+    /// waits to be let in. Only a running node reports the other standings.
+    async fn mark_outside(&self, topics: &mut [TopicView]) -> Result<(), Failure> {
         let profile = &self.profile;
         for group in self.book.groups().await? {
             let id = group.group.local_id();
+            let standing = awaited_inviter(&group.records).map_or(Standing::Out, |_| Standing::Waiting);
             let roster = Roster::of_locked(profile.author, profile.peer_id, group, self.now());
             if roster.is_some_and(|roster| roster.standing == Standing::Out)
                 && let Some(topic) = topics.iter_mut().find(|topic| topic.id == id)
             {
-                topic.standing = Some(Standing::Out);
+                topic.standing = Some(standing);
             }
         }
         Ok(())
