@@ -238,6 +238,12 @@ pub(crate) const SCENARIOS: &[Scenario] = &[
         run: |options| Box::pin(mailbox::measure(options)),
     },
     Scenario {
+        name: "mailbox-join",
+        about: "three people who never run together get from an invite to a conversation",
+        in_ci: false,
+        run: |options| Box::pin(mailbox::first_day::join(options)),
+    },
+    Scenario {
         name: "mailbox-kill",
         about: "a post reaches a mailbox 100 ms away before its node is killed",
         in_ci: false,

@@ -98,6 +98,14 @@ fn nostr_a_node_that_is_killed_after_send_has_delivered() {
 }
 
 #[test]
+#[ignore = "needs root and real Nostr relays: cargo xtask ci mailbox"]
+fn nostr_three_people_who_never_run_together_join_and_talk() {
+    let mut lab = Command::new(env!("CARGO_BIN_EXE_lab"));
+    let ended = lab.arg("mailbox-join").status();
+    assert!(ended.expect("it starts").success());
+}
+
+#[test]
 #[ignore = "needs root, nginx and real Nostr relays: cargo xtask ci mailbox"]
 fn nostr_nginx_does_not_cut_an_idle_node() {
     let mut lab = Command::new(env!("CARGO_BIN_EXE_lab"));

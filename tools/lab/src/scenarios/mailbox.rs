@@ -1,5 +1,6 @@
 //! Mailboxes at real relays behind a slow link: how soon a post is there, and what a read and an idle day cost.
 
+pub(super) mod first_day;
 pub(super) mod proxy;
 
 use std::{
@@ -82,6 +83,13 @@ struct Stage {
 
 impl Stage {
     async fn start(people: usize, relays: usize, program: Option<PathBuf>) -> anyhow::Result<Self> {
+        let mut stage = Self::set(people, relays, program).await?;
+        up(&mut stage.nodes).await?;
+        Ok(stage)
+    }
+
+    /// Starts the relays, but no node.
+    async fn set(people: usize, relays: usize, program: Option<PathBuf>) -> anyhow::Result<Self> {
         let mut net = Net::new()?;
         let server = net.late_machine(DELAY).await?;
         let place = Some((&server.machine.namespace, server.machine.address));
@@ -97,7 +105,6 @@ impl Stage {
             node.keep_full_cost();
             nodes.push(node);
         }
-        up(&mut nodes).await?;
         Ok(Self {
             nodes,
             _relays: relays,

@@ -1,8 +1,8 @@
-//! The proposal of a mailbox and a small copy pass through an older program.
+//! The proposal of a mailbox and a small copy pass through an older program, which also joins by a kept invite.
 
-use std::path::Path;
+use std::{fs, path::Path};
 
-use anyhow::ensure;
+use anyhow::{Context as _, ensure};
 use kukuri_harness::{
     mailbox::{make_profile, switch_on, wait_for_proposal},
     netns::Lan,
@@ -12,7 +12,10 @@ use kukuri_harness::{
     stats::Report,
 };
 
-use super::{equal, private::admit};
+use super::{
+    equal,
+    private::{admit, equal_logs},
+};
 use crate::scenarios::{coming_back::steps::run, post_limit, up};
 
 const PICTURE: &str = concat!(
@@ -22,13 +25,15 @@ const PICTURE: &str = concat!(
 
 /// The older program is the second node. The third gets everything from it alone.
 pub(super) async fn pass(older: &Path, report: &mut Report) -> anyhow::Result<()> {
-    let lan = Lan::new(3)?;
+    let lan = Lan::new(4)?;
     let place = Some((&lan.machines[0], lan.address(0)));
     let relay = NostrRelay::start(RelayProgram::LocalRelay, place).await?;
     let mut nodes = vec![make_profile(&lan.machines[0], &[relay.url()])?];
     for machine in &lan.machines[1..] {
         nodes.push(Kukuri::new(machine, &[("network.mode", "lan")])?);
     }
+    let mut late = nodes.pop().context("there are four nodes")?;
+    late.set_program(Some(older));
     nodes[1].set_program(Some(older));
     up(&mut nodes).await?;
     let topic = fresh_topic();
@@ -63,6 +68,21 @@ pub(super) async fn pass(older: &Path, report: &mut Report) -> anyhow::Result<()
     wait_for_proposal(&nodes[2], &topic).await?;
     report.remark(format!(
         "with a mailbox and a small copy: the sets are equal, {events} events"
+    ));
+
+    // The older program ignores the appendix, and the older member takes the admission like any other.
+    nodes[0].up().await?;
+    let invite = nodes[0].client()?.invite(&topic, true, None).await?;
+    ensure!(invite.is_kept, "the invite is in the log");
+    let link = format!("kukuri:{}", invite.ticket);
+    let file = late.file("invite");
+    fs::write(&file, link)?;
+    late.up().await?;
+    run(&late, &["topic", "accept", &file, "--yes"]).await?;
+    nodes.push(late);
+    let statements = equal_logs(&nodes, &topic).await?;
+    report.remark(format!(
+        "after a join by a kept invite: the logs are equal, {statements} statements"
     ));
     Ok(())
 }
