@@ -4,9 +4,8 @@ import { Ellipsis, Reply, SmilePlus } from "lucide-react";
 import { QUICK_REACTIONS } from "../../domain/reactions";
 import { useText } from "../../i18n";
 import { IconButton } from "../Button";
-import { EmojiPicker } from "../EmojiPicker";
+import { EmojiPicker, Floating } from "../deferred";
 import { Menu, type MenuItem } from "../Menu";
-import { Floating } from "../Popover";
 
 type PostToolsProps = {
   isReadOnly: boolean;
