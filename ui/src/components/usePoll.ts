@@ -5,8 +5,12 @@ import { useEffect } from "react";
 export function usePoll(isOn: boolean, everyMs: number, ask: () => unknown): void {
   useEffect(() => {
     if (!isOn) return;
+    let isAsking = false;
     const timer = setInterval(() => {
-      if (document.visibilityState === "visible") ask();
+      // On a slow link, each question would outdate the one before, and no answer would be shown.
+      if (isAsking || document.visibilityState !== "visible") return;
+      isAsking = true;
+      void Promise.resolve(ask()).finally(() => (isAsking = false));
     }, everyMs);
     return () => {
       clearInterval(timer);

@@ -9,6 +9,7 @@ export const connectionEn = {
   lastInStep: (day: string, time: string) => `Last known to be up to date on ${day} at ${time}`,
   fetching: (n: number) =>
     `${grouped(n)} ${n === 1 ? "update is" : "updates are"} on the way here.`,
+  lastMessageUnsent: "Your last message has not been sent yet.",
   lastMessage: {
     waiting: "Your last message waits on this device.",
     mailbox: "Your last message waits in the mailbox.",

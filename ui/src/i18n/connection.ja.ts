@@ -8,6 +8,7 @@ export const connectionJa: typeof connectionEn = {
   throughOthers: "接続済み（ほかのメンバー経由）",
   lastInStep: (day, time) => `最後に同期を確認: ${day} ${time}`,
   fetching: (n) => `${grouped(n)} 件の更新を受信しています。`,
+  lastMessageUnsent: "最後のメッセージはまだ送信されていません。",
   lastMessage: {
     waiting: "最後のメッセージは、このデバイスで送信を待っています。",
     mailbox: "最後のメッセージは、メールボックスに預けてあります。",

@@ -63,6 +63,8 @@ export const frameEn = {
     helpWithNickname: (name: string) =>
       `All members see the title and the description. For you, the topic is still called ${name}.`,
     description: "Description",
+    tooLong: (n: number, most: number) =>
+      `Too long: ${grouped(n)} of at most ${grouped(most)} characters.`,
     staysWithTimer: "The title and the description do not disappear as messages do.",
     titleBy: (name: string) => `${name} set the title.`,
     changed: (name: string, title: string) => `${name} changed the title to “${title}”.`,

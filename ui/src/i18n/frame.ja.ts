@@ -52,6 +52,8 @@ export const frameJa: typeof frameEn = {
     helpWithNickname: (name) =>
       `タイトルと説明は、メンバー全員に表示されます。自分の画面では、呼び名の ${name} のままです。`,
     description: "説明",
+    tooLong: (n, most) =>
+      `長すぎます。${grouped(most)}文字までのところ、${grouped(n)}文字あります。`,
     staysWithTimer: "メッセージが消えても、タイトルと説明は消えません。",
     titleBy: (name) => `${name} さんがタイトルを設定しました。`,
     changed: (name, title) => `${name} さんがタイトルを「${title}」に変更しました。`,

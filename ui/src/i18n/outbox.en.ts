@@ -13,6 +13,7 @@ export const outboxEn = {
   edit: "Edit before sending",
   discard: "Discard",
   waiting: "Waiting",
+  draft: "Draft",
   notSent: "Not sent",
   failed: "Could not send a message",
   share: {

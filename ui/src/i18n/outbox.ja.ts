@@ -12,6 +12,7 @@ export const outboxJa: typeof outboxEn = {
   edit: "送信前に編集",
   discard: "破棄",
   waiting: "送信待ち",
+  draft: "下書き",
   notSent: "未送信",
   failed: "送信できなかったメッセージがあります",
   share: {

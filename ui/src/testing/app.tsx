@@ -35,12 +35,12 @@ const STORES = Object.values(MODULES).flatMap((module) =>
 
 /** A mock that the stores talk to; every store is as at the start. */
 export function freshMock(scene: Partial<Scene> = {}): Mock {
+  listenAnew();
   // The view comes last, because a change of the topic would send the deletions that still wait.
   const others = STORES.filter((store) => store !== (useView as object));
   for (const store of [...others, useView as Store]) {
     store.setState(store.getInitialState(), true);
   }
-  listenAnew();
   resetQueries();
   const mock = newMock(scene);
   connect(mock.transport);

@@ -1,4 +1,4 @@
-// The figures of the page: a cold start on a slow phone, a post of another node until its frame,
+// The figures of the page: a cold start on a slow phone, flicker, a post of another node until its frame,
 // and what an open port costs. The page takes the times itself. They need an optimised program and
 // an idle machine, so CI does not run this.
 import { readFileSync } from "node:fs";
@@ -10,6 +10,11 @@ const STARTS = 9;
 const POSTS_BEFORE = 200;
 /** A little over what a start receives. Its time depends on the machine, and is only reported. */
 const START_BYTES_MAX = 355_000;
+
+/** How long a screen is watched for flicker. Its queries read within a second. */
+const WATCH_MS = 2500;
+/** The public key whose secret is 1. */
+const STRANGER = "79be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798";
 
 const PROBES = 400;
 /** Between two probes, as in `cargo xtask bench window`. */
@@ -131,6 +136,72 @@ test("the first posts on a slow phone, cold", async ({ browser, context, page, n
   console.log(`first posts: median ${time.toFixed(0)} ms of ${STARTS} starts (${range})`);
   console.log(`received until then: at most ${(size / 1000).toFixed(0)} kB`);
   expect(size).toBeLessThanOrEqual(START_BYTES_MAX);
+});
+
+type Watched = Window & { blinks?: () => string[] };
+
+/** Runs in the page. Looks at each frame for texts that go and come back, or that come and go again. */
+function recordBlinks(): void {
+  const changes = new Map<string, number>();
+  const textsNow = () => new Set(document.body.innerText.replace(/\d+/g, "").split("\n"));
+  let before = textsNow();
+  let frame = requestAnimationFrame(function look() {
+    const now = textsNow();
+    for (const text of new Set([...before, ...now])) {
+      if (before.has(text) !== now.has(text)) changes.set(text, (changes.get(text) ?? 0) + 1);
+    }
+    before = now;
+    frame = requestAnimationFrame(look);
+  });
+  (window as Watched).blinks = () => {
+    cancelAnimationFrame(frame);
+    return [...changes].flatMap(([text, count]) => (count > 1 ? [text] : []));
+  };
+}
+
+test("flicker while the screens read again", async ({ page, nodes }) => {
+  test.slow();
+  const [mika, ken] = await nodes.pair();
+  const topic = "lobby";
+  const { pubkey } = (await mika.request("status", {})).author;
+  await mika.request("community.set_founder", { topic, founder: pubkey });
+  const people = [(await ken.request("status", {})).author.pubkey];
+  await mika.request("community.label", { topic, people, word: "welcome" });
+  const { event } = await mika.request("post", { topic, text: "Tea at the weir" });
+  await mika.request("pin.set", { topic, id: event.id, is_pinned: true });
+  await mika.request("bookmark.add", { topic, id: event.id });
+  await mika.request("kv.write", { topic, writes: [{ key: "place", value: "weir" }] });
+  await ken.request("post", { topic, text: "@Mika I come" });
+  await mika.signIn(page);
+  const lobby = await mika.pathOf(topic);
+  const screens = [
+    [lobby],
+    [lobby, "Alt+2"],
+    [lobby, "Alt+3"],
+    ["/#/home"],
+    ["/#/inbox"],
+    ["/#/bookmarks"],
+    ["/#/settings"],
+  ];
+  const blinks: string[] = [];
+  for (const [at, [path = "", key]] of screens.entries()) {
+    await page.goto(mika.url + path);
+    if (key !== undefined) await page.keyboard.press(key);
+    await pause(WATCH_MS);
+    await page.evaluate(recordBlinks);
+    // A new role makes the page read the topic again, and changes nothing that it shows.
+    await mika.request("community.label", {
+      topic,
+      people: [STRANGER],
+      word: at % 2 === 0 ? "hide" : "welcome",
+    });
+    await mika.request("contact.set_nickname", { author: STRANGER, nickname: `Guest ${at}` });
+    await pause(WATCH_MS);
+    const found = await page.evaluate(() => (window as Watched).blinks?.() ?? ["not recorded"]);
+    blinks.push(...found.map((text) => `${path} ${key ?? ""}: ${text}`));
+  }
+  console.log(`texts that blinked on ${screens.length} screens: ${blinks.length}`);
+  expect(blinks).toEqual([]);
 });
 
 test("a post of another node until its frame", async ({ page, nodes }) => {

@@ -11,6 +11,7 @@ import { listTime } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { BrowserView } from "../../ipc/bindings";
+import { useEdited } from "../../components/useEdited";
 
 type ListProps = {
   browsers: readonly BrowserView[];
@@ -52,7 +53,7 @@ function Browser({ browser, onChanged, onRemove }: BrowserProps) {
   const t = text.browsers;
   const language = useLanguage();
   const [step, setStep] = useState<"rename" | "sign-out" | null>(null);
-  const [name, setName] = useState(browser.name);
+  const { value: name, set: setName, isChanged } = useEdited(browser.name);
   const { error, ask } = useAsking();
   const row = useRef<HTMLLIElement>(null);
   const close = () => {
@@ -132,7 +133,8 @@ function Browser({ browser, onChanged, onRemove }: BrowserProps) {
           className="browser-step"
           onSubmit={(event) => {
             event.preventDefault();
-            change(() => ipc.renameBrowser(browser.id, name.trim()));
+            if (isChanged) change(() => ipc.renameBrowser(browser.id, name.trim()));
+            else close();
           }}
         >
           <Field

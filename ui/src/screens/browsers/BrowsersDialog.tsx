@@ -25,7 +25,7 @@ export function BrowsersDialog({ onClose }: { onClose: () => void }) {
     value: view,
     error: notListed,
     reload: load,
-  } = useRead(ipc.browsers, [], { everyMs: LIST_MS });
+  } = useRead(ipc.browsers, [], { everyMs: LIST_MS, isLive: true });
   const { offer, state, show, answer } = useOffer(load);
   const { isBusy, error, ask } = useAsking();
   const [isEndingAll, setEndingAll] = useState(false);

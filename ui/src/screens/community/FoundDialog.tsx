@@ -17,6 +17,7 @@ import { refreshCommunity, useCommunity } from "../../stores/topics/community";
 import { useToasts } from "../../stores/app/toasts";
 import { useTopics } from "../../stores/topics/topics";
 import { Founders } from "./Founders";
+import { useEdited } from "../../components/useEdited";
 
 /** `PAGE_DESCRIPTION_CHARS_MAX` of Rust. */
 const ABOUT_CHARS_MAX = 2000;
@@ -138,18 +139,17 @@ function Candidate({ topic, person, writer }: CandidateProps) {
 
 export function AboutDialog({ topic, onClose }: DialogProps) {
   const t = useText();
-  const before = useCommunity(topic.id)?.about ?? "";
-  const [about, setAbout] = useState(before);
+  const { value: about, set: setAbout, isChanged } = useEdited(useCommunity(topic.id)?.about ?? "");
   const { isBusy, error, ask } = useAsking();
   const save = async () => {
-    await ipc.setAbout(topic.id, about.trim());
+    if (isChanged) await ipc.setAbout(topic.id, about.trim());
     refreshCommunity(topic.id, false);
     onClose();
   };
   return (
     <Dialog
       title={isolated(titleOf(topic))}
-      isUnsaved={about !== before}
+      isUnsaved={isChanged}
       onClose={onClose}
       footer={(leave) => (
         <>

@@ -22,6 +22,7 @@ import { AttemptsTable, LaneList } from "./LaneList";
 import { LimitNotice } from "./LimitNotice";
 import { MailboxLink } from "../mailbox/Offer";
 import { useExplain } from "./useExplain";
+import { useWaiting } from "../shell/UnsentPreview";
 
 export function ConnectionView({ topic }: { topic: TopicView }) {
   const t = useText();
@@ -30,12 +31,12 @@ export function ConnectionView({ topic }: { topic: TopicView }) {
   const error = unread ?? notLooked;
   const everywhere = useMembers((store) => store.everywhere);
   const [hasDetails, setDetails] = useState(false);
-  const isHere = explain !== null;
-  const axis = isHere ? lanesOf(explain, at) : null;
-  const isAlone = !isHere || explain.peers.length === 0;
-  const isCutOff = isHere && explain.diagnosis?.cause === "no_network";
+  const unsent = useWaiting(topic);
+  const axis = explain && lanesOf(explain, at);
+  const isAlone = explain === null || explain.peers.length === 0;
+  const isCutOff = explain?.diagnosis?.cause === "no_network";
   const own = useOwn()?.pubkey ?? null;
-  const near = headcountOf(isHere ? explain.peers : [], own);
+  const near = headcountOf(explain?.peers ?? [], own);
   // In a private topic, members count who are not this device's neighbours.
   const online = useConnected();
   const members = useRosterOf(topic.id)?.members ?? [];
@@ -48,16 +49,23 @@ export function ConnectionView({ topic }: { topic: TopicView }) {
         <div className="connection-head">
           <div className="grow">
             <h2 className="display">
-              {isCutOff
-                ? t.connectionView.noNetwork
-                : isAlone
-                  ? hasOthers
-                    ? t.frame.nobodyOnline
-                    : t.alone
-                  : t.connectedHere({ ...near, people: Math.max(near.people, onlineMembers) })}
+              {/* Without the node's answer, nothing is known about the others. */}
+              {explain === null
+                ? t.connection
+                : isCutOff
+                  ? t.connectionView.noNetwork
+                  : isAlone
+                    ? hasOthers
+                      ? t.frame.nobodyOnline
+                      : t.alone
+                    : t.connectedHere({ ...near, people: Math.max(near.people, onlineMembers) })}
             </h2>
             <p className="connection-sentence" role="status">
-              {isCutOff ? t.connectionView.noNetworkText : whatWaits(topic, t)}
+              {isCutOff
+                ? t.connectionView.noNetworkText
+                : unsent !== undefined
+                  ? t.connectionView.lastMessageUnsent
+                  : explain && whatWaits(topic, t)}
             </p>
           </div>
           <Button
@@ -69,17 +77,17 @@ export function ConnectionView({ topic }: { topic: TopicView }) {
           </Button>
         </div>
         {error === null ? null : <ErrorNotice error={error} />}
-        <Clock clock={isHere ? explain.topic.clock : topic.clock} />
+        <Clock clock={(explain?.topic ?? topic).clock} />
         <LimitNotice topic={topic} />
-        {isHere ? (
+        {explain !== null ? (
           <CauseNotice explain={explain}>
             {hasOthers && isAlone ? <MailboxLink topic={topic} /> : null}
           </CauseNotice>
         ) : null}
-        {isHere ? (
+        {explain !== null ? (
           <DeviceList topic={explain.topic} peers={explain.peers} hasDetails={hasDetails} />
         ) : null}
-        {axis === null || !isHere ? null : (
+        {axis === null || explain === null ? null : (
           <div className="folded">
             <FoldButton
               isOpen={hasDetails}
@@ -89,7 +97,7 @@ export function ConnectionView({ topic }: { topic: TopicView }) {
             {hasDetails ? <Lanes {...{ axis, isAlone, explain, elsewhere }} /> : null}
           </div>
         )}
-        <Kept topic={isHere ? explain.topic : topic} />
+        <Kept topic={explain?.topic ?? topic} />
       </div>
     </section>
   );

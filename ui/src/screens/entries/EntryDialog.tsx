@@ -23,6 +23,7 @@ import { holds, unchanged, useEntry, writeEntry } from "../../stores/entries/ent
 import { moment, personOf } from "./sentences";
 import { keySaid } from "./EntryTable";
 import { Value } from "./Value";
+import { withLineEndsOf } from "../../domain/line-ends";
 
 const HOUR_MS = 3_600_000;
 const LASTS = { hour: HOUR_MS, day: 24 * HOUR_MS, week: 168 * HOUR_MS, month: 720 * HOUR_MS };
@@ -46,7 +47,8 @@ export function EntryDialog({ topic, entryKey, base, onClose }: EntryDialogProps
   const [key, setKey] = useState(entryKey);
   const [text, setText] = useState(textBefore);
   const endsBefore = before?.expires_at == null ? null : Date.parse(before.expires_at);
-  const [ends, setEnds] = useState<Ends>(endsBefore === null ? "never" : "keep");
+  const endsAtFirst = endsBefore === null ? "never" : "keep";
+  const [ends, setEnds] = useState<Ends>(endsAtFirst);
   const [isTouched, setTouched] = useState(false);
   const [complaint, setComplaint] = useState<{ of: "key" | "value"; text: string } | null>(null);
   const [error, setError] = useState<AppError | null>(null);
@@ -64,6 +66,7 @@ export function EntryDialog({ topic, entryKey, base, onClose }: EntryDialogProps
     else if (bytes > VALUE_BYTES_MAX)
       setComplaint({ of: "value", text: words.valueTooLong(bytesSaid(bytes, words.bytes)) });
     else if (isBinary && !isTouched) setComplaint({ of: "value", text: words.typeFirst });
+    else if (before !== null && !isBinary && text === textBefore && ends === endsAtFirst) onClose();
     else {
       setBusy(true);
       const ttl = ends === "never" ? null : ends === "keep" ? remaining(endsBefore) : LASTS[ends];
@@ -168,7 +171,7 @@ export function EntryDialog({ topic, entryKey, base, onClose }: EntryDialogProps
           aria-describedby="entry-text-help"
           {...(isNew ? {} : { "data-first-focus": true })}
           onChange={(event) => {
-            setText(event.target.value);
+            setText(withLineEndsOf(textBefore, event.target.value));
             touched();
           }}
           autoComplete="off"

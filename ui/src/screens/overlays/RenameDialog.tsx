@@ -10,6 +10,7 @@ import { useText } from "../../i18n";
 import type { AppError, AuthorView, TopicView } from "../../ipc/bindings";
 import { useContacts } from "../../stores/people/contacts";
 import { useTopics } from "../../stores/topics/topics";
+import { useEdited } from "../../components/useEdited";
 
 type RenameTopicProps = { topic: TopicView; taken: string | undefined; onClose: () => void };
 
@@ -58,23 +59,24 @@ type RenameProps = {
 function RenameDialog({ current, original, reason, save, onClose }: RenameProps) {
   const t = useText();
   const p = t.frame.rename;
-  const [name, setName] = useState(current);
+  const { value: name, set: setName, isChanged } = useEdited(current);
   const [error, setError] = useState<AppError | null>(null);
   const rename = async (text: string) => {
     const failed = await save(text.trim() === "" ? null : text.trim());
     if (failed === null) onClose();
     else setError(failed);
   };
+  const submit = () => (isChanged ? void rename(name) : onClose());
   return (
     <Dialog
       isNarrow
       title={p.title(isolated(current))}
-      isUnsaved={name !== current}
+      isUnsaved={isChanged}
       onClose={onClose}
       footer={
         <>
           <Button onClick={onClose}>{t.cancel}</Button>
-          <Button look="main" onClick={() => void rename(name)}>
+          <Button look="main" onClick={submit}>
             {p.do}
           </Button>
         </>
@@ -97,7 +99,7 @@ function RenameDialog({ current, original, reason, save, onClose }: RenameProps)
         onKeyDown={(event) => {
           if (event.key !== "Enter" || isComposing(event.nativeEvent)) return;
           event.preventDefault();
-          void rename(name);
+          submit();
         }}
       />
       {original === null ? null : (

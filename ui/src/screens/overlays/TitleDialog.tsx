@@ -1,5 +1,4 @@
 // An admin sets the title and the description that all members of a private topic see.
-import { useState } from "react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { Field } from "../../components/Field";
@@ -11,25 +10,32 @@ import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { TopicView } from "../../ipc/bindings";
 import { useTopics } from "../../stores/topics/topics";
+import { useEdited } from "../../components/useEdited";
+
+/** As in Rust. */
+const DESCRIPTION_CHARS_MAX = 2000;
 
 export function TitleDialog({ topic, onClose }: { topic: TopicView; onClose: () => void }) {
   const t = useText();
   const p = t.frame.shared;
-  // Only what the user has edited is saved, so that it undoes no change that another admin makes meanwhile.
-  const [title, setTitle] = useState<string | null>(null);
-  const [description, setDescription] = useState<string | null>(null);
-  const { isBusy, error, ask } = useAsking();
   const original = originalTitleOf(topic);
+  const title = useEdited(topic.shared_title?.text ?? original ?? titleOf(topic));
+  const description = useEdited(topic.description?.text ?? "");
+  const { isBusy, error, ask } = useAsking();
+  const length = [...description.value.trim()].length;
+  const isTooLong = length > DESCRIPTION_CHARS_MAX;
   const save = async () => {
-    if (title !== null) await ipc.setTitle(topic.id, title);
-    if (description !== null) await ipc.setDescription(topic.id, description);
+    // The node refuses a description only for its length, so neither is saved if one is refused.
+    if (isTooLong) return document.getElementById("topic-description")?.focus();
+    if (title.isChanged) await ipc.setTitle(topic.id, title.value);
+    if (description.isChanged) await ipc.setDescription(topic.id, description.value);
     await useTopics.getState().load();
     onClose();
   };
   return (
     <Dialog
       title={p.edit}
-      isUnsaved={title !== null || description !== null}
+      isUnsaved={title.isChanged || description.isChanged}
       onClose={onClose}
       footer={(leave) => (
         <>
@@ -45,8 +51,8 @@ export function TitleDialog({ topic, onClose }: { topic: TopicView; onClose: () 
         dir="auto"
         label={p.title}
         help={original === null ? p.help : p.helpWithNickname(isolated(titleOf(topic)))}
-        value={title ?? topic.shared_title?.text ?? original ?? titleOf(topic)}
-        onText={setTitle}
+        value={title.value}
+        onText={title.set}
         onKeyDown={(event) => {
           if (event.key !== "Enter" || isComposing(event.nativeEvent)) return;
           event.preventDefault();
@@ -62,12 +68,18 @@ export function TitleDialog({ topic, onClose }: { topic: TopicView; onClose: () 
           className="input"
           dir="auto"
           rows={4}
-          value={description ?? topic.description?.text ?? ""}
+          value={description.value}
+          aria-invalid={isTooLong}
           onChange={(event) => {
-            setDescription(event.target.value);
+            description.set(event.target.value);
           }}
           autoComplete="off"
         />
+        {isTooLong ? (
+          <p className="help help-error" role="alert">
+            {p.tooLong(length, DESCRIPTION_CHARS_MAX)}
+          </p>
+        ) : null}
         {topic.timer === undefined ? null : <p className="help">{p.staysWithTimer}</p>}
       </div>
       {error === null ? null : <ErrorNotice error={error} title={p.failed} />}

@@ -1,6 +1,6 @@
 // After a removal: whether a member has heard of it, and which devices have the new key, tied by one
 // thread. It can be closed at once.
-import { useEffect, useRef, useState } from "react";
+import { useCallback, useEffect, useRef, useState } from "react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { Notice } from "../../components/Notice";
@@ -15,6 +15,7 @@ import { useRoster, useRosterOf } from "../../stores/private/roster";
 import { useView } from "../../stores/app/view";
 import { HeardLine, isPending, useHeard } from "./Heard";
 import { called, deviceName, usePersons } from "./usePersons";
+import { usePoll } from "../../components/usePoll";
 
 /** The node tells nothing when a device takes the key, so it is asked. */
 const ASK_MS = 1000;
@@ -43,13 +44,11 @@ export function RemovedDialog({ topic, id, ended, onClose }: RemovedProps) {
   const heard = useHeard(topic.id, isOwn ? id : null);
   const counts = !isOwn || (heard !== null && !isPending(heard));
   const { have, all } = keysAfter(id, roster?.log ?? [], roster?.members ?? []);
-  useEffect(() => {
-    if (have === all) return;
-    const timer = setInterval(() => void useRoster.getState().load(topic.id), ASK_MS);
-    return () => {
-      clearInterval(timer);
-    };
-  }, [have, all, topic.id]);
+  usePoll(
+    have !== all,
+    ASK_MS,
+    useCallback(() => useRoster.getState().load(topic.id), [topic.id]),
+  );
 
   const devices = persons.flatMap((person) =>
     person.devices.map((device) => {

@@ -1,5 +1,5 @@
 // The last backup with its age, a new one, and the automatic ones.
-import { useEffect, useState } from "react";
+import { useState } from "react";
 import { Archive } from "lucide-react";
 import { Button } from "../../components/Button";
 import { FileField } from "../../components/FileField";
@@ -14,7 +14,7 @@ import { isolated } from "../../domain/names";
 import { daysSince, moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
-import type { AutoBackupView, BackupLacks, BackupsView, KeyKind } from "../../ipc/bindings";
+import type { AutoBackupView, KeyKind } from "../../ipc/bindings";
 import { useBackups } from "../../stores/devices/backups";
 import { useDevices } from "../../stores/devices/devices";
 import { useToasts } from "../../stores/app/toasts";
@@ -43,25 +43,25 @@ export function Backup() {
   );
 }
 
+async function readBackups() {
+  void useBackups.getState().load();
+  const backups = await ipc.backups();
+  return {
+    backups,
+    lacks: backups.last && (await ipc.backupLacks(Date.parse(backups.last.made_at))),
+  };
+}
+
 function LastBackup({ auto }: { auto: AutoBackupView | null }) {
   const t = useText();
   const language = useLanguage();
-  const [backups, setBackups] = useState<BackupsView | null>(null);
-  const [lacks, setLacks] = useState<BackupLacks | null>(null);
   const [isMaking, setMaking] = useState(false);
-  const load = async () => {
-    void useBackups.getState().load();
-    try {
-      const known = await ipc.backups();
-      setBackups(known);
-      if (known.last !== null) setLacks(await ipc.backupLacks(Date.parse(known.last.made_at)));
-    } catch {
-      // Then there is a backup, or not; making one tells what is wrong.
-    }
-  };
   // A backup from before a pairing is outdated.
   const pairedAt = useDevices(({ view }) => view?.paired_at);
-  useEffect(() => void load(), [pairedAt, auto?.folder, auto?.made_at, auto?.is_complete]);
+  const after = [pairedAt, auto?.folder, auto?.made_at, auto?.is_complete];
+  // After a failure here, making a backup tells what is wrong.
+  const { value, reload } = useRead(readBackups, [], { after });
+  const { backups, lacks } = value ?? { backups: null, lacks: null };
   const last = backups?.last ?? null;
   const madeAt = last === null ? null : Date.parse(last.made_at);
   const age = madeAt === null ? 0 : daysSince(madeAt, Date.now());
@@ -126,7 +126,7 @@ function LastBackup({ auto }: { auto: AutoBackupView | null }) {
           suggested={backups?.suggested ?? ""}
           onEnd={() => {
             setMaking(false);
-            void load();
+            void reload();
           }}
         />
       ) : null}

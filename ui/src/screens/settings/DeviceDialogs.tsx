@@ -19,6 +19,7 @@ import { useToasts } from "../../stores/app/toasts";
 import { useUnheard } from "../../stores/private/unheard";
 import { OnlyCopies, useOnlyOn } from "../files/OnlyCopies";
 import { CHECKLIST_ID } from "./Checklist";
+import { useEdited } from "../../components/useEdited";
 
 type DeviceProps = { peer: string; onClose: () => void };
 
@@ -27,11 +28,11 @@ export function RenameDeviceDialog({ peer, onClose }: DeviceProps) {
   const p = t.devices.rename;
   const { view, load } = useDevices();
   const before = view?.devices.find((one) => one.peer_id === peer)?.name ?? "";
-  const [name, setName] = useState(before);
+  const { value: name, set: setName, isChanged } = useEdited(before);
   const { isBusy, error, ask, forget } = useAsking();
   const rename = () =>
     ask(async () => {
-      await ipc.renameDevice(peer, name.trim());
+      if (isChanged) await ipc.renameDevice(peer, name.trim());
       await load();
       onClose();
     });
@@ -39,7 +40,7 @@ export function RenameDeviceDialog({ peer, onClose }: DeviceProps) {
     <Dialog
       isNarrow
       title={p.title(ownDeviceName(peer, view, t))}
-      isUnsaved={name !== before}
+      isUnsaved={isChanged}
       onClose={onClose}
       footer={
         <>

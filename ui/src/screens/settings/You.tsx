@@ -19,6 +19,8 @@ import { usePhotos } from "../../stores/people/photos";
 import { useToasts } from "../../stores/app/toasts";
 import { PhotoButtons } from "../files/PhotoButtons";
 import { Group } from "./fields";
+import { readAllAgain } from "../../stores/app/news";
+import { useEdited } from "../../components/useEdited";
 
 const ABOUT_MAX = 500;
 /** From so few characters left on, their number is said. */
@@ -27,23 +29,37 @@ const ABOUT_NEAR = 100;
 export function You({ own }: { own: AuthorView }) {
   const t = useText();
   const hasPhoto = usePhotos((store) => store.people.has(own.pubkey));
-  const [name, setName] = useState(own.name ?? "");
-  const { value: stored, error: unread } = useRead(ipc.profile, [own.pubkey]);
-  const [typed, setAbout] = useState<string | null>(null);
-  const about = typed ?? stored?.about ?? "";
-  /** Undefined until the user has saved. */
-  const [notSaved, setError] = useState<AppError | null>();
-  const error = notSaved === undefined ? unread : notSaved;
+  const {
+    value: stored,
+    error: unread,
+    reload,
+  } = useRead(ipc.profile, [own.pubkey], {
+    on: ["profile"],
+  });
+  const name = useEdited((stored?.author ?? own).name ?? "");
+  const about = useEdited(stored?.about ?? "");
+  const [notSaved, setError] = useState<AppError | null>(null);
   /** Characters that still fit, as Rust counts them. */
-  const left = ABOUT_MAX - [...about.trim()].length;
+  const left = ABOUT_MAX - [...about.value.trim()].length;
   const save = async () => {
     if (left < 0) {
       document.getElementById("own-about")?.focus();
       return;
     }
     try {
-      const profile = await ipc.setProfile(name.trim(), about.trim() === "" ? null : about.trim());
-      useApp.getState().setOwnName(profile.author);
+      if (name.isChanged || about.isChanged) {
+        // The node takes a whole profile, so the other part is what it has at this moment.
+        const now = await ipc.profile(own.pubkey);
+        const text = about.isChanged ? about.value.trim() : (now.about ?? "");
+        const profile = await ipc.setProfile(
+          name.isChanged ? name.value.trim() : (now.author.name ?? ""),
+          text === "" ? null : text,
+        );
+        useApp.getState().setOwnName(profile.author);
+        await reload();
+      }
+      name.reset();
+      about.reset();
       useToasts.getState().show({ kind: "done", text: (text) => text.saved, key: "saved" });
       setError(null);
     } catch (thrown) {
@@ -64,10 +80,10 @@ export function You({ own }: { own: AuthorView }) {
           <Field
             id="own-name"
             label={t.yourName}
-            value={name}
+            value={name.value}
             maxLength={64}
             required
-            onText={setName}
+            onText={name.set}
           />
           <label className="setting-label" htmlFor="own-about">
             {t.yourAbout}
@@ -76,11 +92,13 @@ export function You({ own }: { own: AuthorView }) {
             id="own-about"
             className="input input-lines"
             rows={4}
-            value={about}
+            value={about.value}
+            // Typing into an empty field would replace a text that is not read yet.
+            readOnly={stored === null}
             aria-invalid={left < 0}
             aria-describedby="own-about-help"
             onChange={(event) => {
-              setAbout(event.target.value);
+              about.set(event.target.value);
             }}
             autoComplete="off"
           />
@@ -91,7 +109,8 @@ export function You({ own }: { own: AuthorView }) {
                 ? t.person.aboutLeft(left)
                 : t.yourAboutHelp}
           </p>
-          {error === null ? null : <ErrorNotice error={error} title={t.notSaved} />}
+          {unread === null ? null : <ErrorNotice error={unread} />}
+          {notSaved === null ? null : <ErrorNotice error={notSaved} title={t.notSaved} />}
           <Button look="main" type="submit">
             {t.save}
           </Button>
@@ -126,13 +145,14 @@ export function You({ own }: { own: AuthorView }) {
 
 function Muted() {
   const t = useText();
-  const { value: authors, error: unread, reload } = useRead(ipc.muted, []);
+  const { value: authors, error: unread } = useRead(ipc.muted, []);
   const [notUnmuted, setError] = useState<AppError | null>(null);
   const error = notUnmuted ?? unread;
   const unmute = async (author: AuthorView) => {
     try {
       await ipc.unmute(author.pubkey);
-      await reload();
+      setError(null);
+      await readAllAgain();
     } catch (thrown) {
       setError(ipc.errorOf(thrown));
     }

@@ -1,6 +1,6 @@
 // One topic in the list. A conversation has a tall row with its last line, any other topic a short one.
 import { memo, useEffect, useRef, useState, type ReactNode } from "react";
-import { BellOff, Lock, Mailbox, Pin } from "lucide-react";
+import { BellOff, Lock, Mailbox, Pencil, Pin } from "lucide-react";
 import { ContextMenu, pointOf, type Point } from "../../components/ContextMenu";
 import { NameKey } from "../../components/Name";
 import { PlainText } from "../../components/PlainText";
@@ -28,7 +28,13 @@ import { useArrangement } from "../../stores/topics/arrangement";
 import { useView } from "../../stores/app/view";
 import { rowMenu } from "./topicMenu";
 import { useToday } from "./useToday";
-import { useWaiting, UnsentPreview, WaitingSign } from "./UnsentPreview";
+import {
+  DraftPreview,
+  useListedDraft,
+  useWaiting,
+  UnsentPreview,
+  WaitingSign,
+} from "./UnsentPreview";
 
 const SIGN = { size: 12, strokeWidth: 2 } as const;
 
@@ -104,8 +110,9 @@ export const TopicRow = memo(function TopicRow({ topic, isChosen }: TopicRowProp
 type BodyProps = { topic: TopicView; signs: ReactNode; count: ReactNode };
 
 function Short({ topic, signs, count }: BodyProps) {
-  const p = useText().private;
+  const { private: p, outbox } = useText();
   const waiting = useWaiting(topic);
+  const draft = useListedDraft(topic);
   const title = titleOf(topic);
   return (
     <>
@@ -114,6 +121,7 @@ function Short({ topic, signs, count }: BodyProps) {
         {title}
       </bdi>
       {signs}
+      {draft === undefined ? null : <Pencil {...SIGN} role="img" aria-label={outbox.draft} />}
       {waiting === undefined ? null : <WaitingSign message={waiting} />}
       {count}
       {groupOf(topic) === "invites" ? (
@@ -135,10 +143,12 @@ function Conversation({ topic, signs, count }: BodyProps) {
   useNicknames();
   const title = titleOf(topic);
   const waiting = useWaiting(topic);
+  const draft = useListedDraft(topic);
   const hasProposal = topic.mailbox?.proposal != null;
   const isOwnLast =
     waiting === undefined &&
     !hasProposal &&
+    draft === undefined &&
     firstMessagesOf(topic).length === 0 &&
     last !== undefined &&
     isOwnPost(last, own) &&
@@ -166,6 +176,8 @@ function Conversation({ topic, signs, count }: BodyProps) {
             </>
           ) : hasProposal ? (
             <Proposed />
+          ) : draft !== undefined ? (
+            <DraftPreview text={draft} />
           ) : (
             <LastLine topic={topic} isOwn={isOwnLast} />
           )}

@@ -1,4 +1,4 @@
-// What the list says of a topic in which a message waits, or was not sent.
+// What the list says of a topic in which a message waits, was not sent, or is a draft.
 import { CircleAlert } from "lucide-react";
 import { StatusIcon } from "../../components/signs/StatusIcon";
 import { countOf } from "../../domain/files";
@@ -6,6 +6,8 @@ import { useText } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
 import { NO_ATTACHMENTS, useAttachments } from "../../stores/files/attachments";
 import { useOutbox, type Message } from "../../stores/writing/outbox";
+import { useView } from "../../stores/app/view";
+import { destinationOf, useDrafts } from "../../stores/writing/drafts";
 
 /** The topic's first refused message, or else its newest. */
 export function useWaiting(topic: TopicView): Message | undefined {
@@ -40,6 +42,27 @@ export function UnsentPreview({ message }: { message: Message }) {
     <span className="row-last ellipsis">
       {t.frame.lineBy(message.error === undefined ? t.outbox.waiting : t.outbox.notSent)}
       <bdi className="row-post">{message.text.trim() || (count ?? files[0]?.name)}</bdi>
+    </span>
+  );
+}
+
+/** The draft of a topic that is not on screen. In the open one, the composer shows it. */
+export function useListedDraft({ id }: TopicView): string | undefined {
+  const isOpen = useView(({ screen, topic }) => screen === "topic" && topic === id);
+  return useDrafts(({ texts }) => {
+    if (isOpen) return undefined;
+    const key =
+      id in texts ? id : Object.keys(texts).find((one) => destinationOf(one).topic === id);
+    return texts[key ?? ""]?.trim() || undefined;
+  });
+}
+
+export function DraftPreview({ text }: { text: string }) {
+  const t = useText();
+  return (
+    <span className="row-last ellipsis">
+      <span className="row-typing">{t.frame.lineBy(t.outbox.draft)}</span>
+      <bdi className="row-post">{text}</bdi>
     </span>
   );
 }

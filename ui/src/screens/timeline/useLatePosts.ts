@@ -1,7 +1,7 @@
 // The unread posts that arrived behind the read mark. Clears those that stay on screen while somebody reads.
+import { replaceEqualDeep } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { useRead } from "../../components/useRead";
-import { keptIfSame } from "../../domain/same";
 import * as ipc from "../../ipc";
 import type { PostView, TopicView } from "../../ipc/bindings";
 import { isAttending } from "../../stores/app/attention";
@@ -38,7 +38,7 @@ export function useLatePosts(
     const look = () => {
       const shown = ids.length === 0 ? before : onScreen();
       const hidden = ids.filter((one) => !shown.has(one));
-      setOutOfSight((known) => keptIfSame(known, hidden));
+      setOutOfSight((known) => replaceEqualDeep(known, hidden));
       // A post that only scrolls past is not seen.
       const seen = ids.filter((one) => shown.has(one) && before.has(one));
       before = shown;

@@ -1,5 +1,4 @@
 // Chooses how long the new messages of a topic last, and names the risk.
-import { useState } from "react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { ErrorNotice, Notice } from "../../components/Notice";
@@ -9,16 +8,17 @@ import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { TopicView } from "../../ipc/bindings";
 import { useTopics } from "../../stores/topics/topics";
+import { useEdited } from "../../components/useEdited";
 
 export function TimerDialog({ topic, onClose }: { topic: TopicView; onClose: () => void }) {
   const text = useText();
   const t = text.timer;
-  const [chosen, setChosen] = useState(timerOf(topic));
+  const { value: chosen, set: setChosen, isChanged } = useEdited(timerOf(topic));
   const { isBusy, error, ask } = useAsking();
   // A script may have set another time.
   const choices = [...new Set([0, ...TIMERS_MS, timerOf(topic)])].sort((a, b) => a - b);
   const save = async () => {
-    await ipc.setTimer(topic.id, chosen);
+    if (isChanged) await ipc.setTimer(topic.id, chosen);
     // The composer must have the new timer before the next message.
     await useTopics.getState().load();
     onClose();

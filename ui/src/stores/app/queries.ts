@@ -121,7 +121,7 @@ export async function invalidateAll(): Promise<void> {
 export function dropLiveAnswers(): void {
   for (const [query, meta] of queries()) {
     if (meta.isLive !== true) continue;
-    const answer = { value: null, error: null };
+    const answer = { error: null, ...(query.state.data as Answer<never> | undefined), value: null };
     query.setData(answer);
     meta.onAnswer?.(answer);
   }

@@ -22,6 +22,7 @@ import { publishEvents } from "./news";
 import { afterPaint } from "./paint";
 import { startQueries } from "./queries";
 import { lastTopic, useView, whenNoDialogIsOpen } from "./view";
+import { watchGoneTopics } from "../topics/gone";
 
 /** The least time from the start until the queries that the first posts do not need. */
 const LATER_MS = 500;
@@ -73,7 +74,7 @@ export async function begin(
   // The timeline comes first.
   const firstTopic = readFirstTimeline(topics, own);
   const watchers = [watchMoves(own), watchArrivals(own), watchMentions(isForMe)];
-  started.push(...watchers, watchFounders(), watchEnds());
+  started.push(...watchers, watchFounders(), watchGoneTopics(), watchEnds());
   startQueries("first");
   // The status, from which these topics come, lacks their last posts.
   if (topics.some(isConversation)) useTopics.getState().refresh();

@@ -1,7 +1,7 @@
 // The people whom the user knows, and the names that the user gave them. The node stores both.
+import { replaceEqualDeep } from "@tanstack/react-query";
 import { create } from "zustand";
 import { cleanName, nameOf, setNicknames } from "../../domain/names";
-import { isSame } from "../../domain/same";
 import * as ipc from "../../ipc";
 import type { AppError, AuthorView, ContactView } from "../../ipc/bindings";
 import { JOINS, MEMBERS, standingQuery, type Followed } from "../app/queries";
@@ -20,7 +20,8 @@ export const useContacts = create<ContactsStore>((set, get) => {
     on: ["names", "profile", ...MEMBERS, ...JOINS],
     show: (all) => {
       const { contacts } = get();
-      if (contacts !== null && isSame([...contacts.values()], all)) return;
+      const before = contacts && [...contacts.values()];
+      if (replaceEqualDeep(before, all) === before) return;
       set({ contacts: new Map(all.map((one) => [one.author.pubkey, one])) });
     },
   });

@@ -1,7 +1,7 @@
 // Who is online, who is typing and who has read in the private topics. The node decides and keeps the timers; this
 // store reads its answer again after each change.
+import { replaceEqualDeep } from "@tanstack/react-query";
 import { create } from "zustand";
-import { keptIfSame } from "../../domain/same";
 import * as ipc from "../../ipc";
 import type { AuthorView, PersonPresence, PresenceView, ReadView } from "../../ipc/bindings";
 import { useTopics } from "../topics/topics";
@@ -56,24 +56,18 @@ export const usePresence = create<PresenceStore>((set, get) => {
       const now = view.people.filter(isSo).map((one) => one.person);
       return now.length === held.size && now.every((one) => held.has(one)) ? held : new Set(now);
     };
-    const read: Record<string, readonly ReadView[]> = {};
-    for (const topic of new Set(view.read.map((one) => one.topic_id))) {
-      const marks = view.read.filter((one) => one.topic_id === topic);
-      read[topic] = keptIfSame(before.read[topic] ?? UNREAD, marks);
-    }
-    const typing: Record<string, readonly AuthorView[]> = {};
-    for (const topic of new Set(view.typing.map((one) => one.topic_id))) {
-      const authors = view.typing.filter((one) => one.topic_id === topic).map((one) => one.author);
-      typing[topic] = keptIfSame(before.typing[topic] ?? NOBODY, authors);
-    }
+    const read: Record<string, ReadView[]> = {};
+    for (const one of view.read) (read[one.topic_id] ??= []).push(one);
+    const typing: Record<string, AuthorView[]> = {};
+    for (const one of view.typing) (typing[one.topic_id] ??= []).push(one.author);
     set({
       people: new Map(view.people.map((one) => [one.person, one])),
       connected: those(before.connected, (one) => one.is_online),
       online: those(before.online, (one) => one.is_active),
       devices: new Set([...view.own_devices, ...view.people.flatMap((one) => one.online_devices)]),
-      typing,
+      typing: replaceEqualDeep(before.typing, typing),
       sharesTyping: view.shares_typing,
-      read,
+      read: replaceEqualDeep(before.read, read),
       sharesReading: view.shares_reading,
     });
   };

@@ -349,19 +349,13 @@ export const useTimeline = create<TimelineStore>((set, get) => {
           return !windows.joins(window, read.posts);
         }
         put(topic, { window: windows.withGapBelow(window) });
-        // Any post that is held may have been edited, deleted or hidden.
-        for (const ids = window.posts.map((post) => post.event.id); ids.length > 0;) {
-          const asked = ids.splice(-PAGE);
-          const read = await ipc.readSome(topic, asked);
-          get().copies(topic, read);
-          const gone = new Set(asked);
-          for (const post of read) gone.delete(post.event.id);
-          get().drop(topic, gone);
-        }
-        // A post that came late belongs between those that are held.
-        const latest = await page(topic, null);
-        const { window: joined } = windows.withArrived(of(topic).window, latest, false);
-        put(topic, { window: joined, error: null });
+        // Anywhere among those that are held, posts may have come, changed or gone.
+        const read = await readAcross(topic, window.posts);
+        const gone = new Set(window.posts.map(idOf));
+        for (const post of read) gone.delete(idOf(post));
+        const copied = windows.withCopies(of(topic).window, read);
+        put(topic, { window: windows.withArrived(copied, read, false).window, error: null });
+        get().drop(topic, gone);
       } catch (thrown) {
         failed(topic, thrown);
       }
@@ -405,6 +399,25 @@ export const useTimeline = create<TimelineStore>((set, get) => {
     },
   };
 });
+
+const idOf = ({ event }: PostView) => event.id;
+
+/** What the node has now from the first of these posts to the last. */
+async function readAcross(topic: string, held: readonly PostView[]): Promise<PostView[]> {
+  const last = held.at(-1);
+  if (last === undefined) return [];
+  // Reading must begin at a post that is still there.
+  const [first] = (await ipc.readSome(topic, held.slice(0, PAGE).map(idOf))).sort(compared);
+  if (first === undefined) return readAcross(topic, held.slice(PAGE));
+  const read: PostView[] = [];
+  for (let from: PostView | undefined = first; from !== undefined;) {
+    const page: PostView[] = (await ipc.readFrom(topic, idOf(from), PAGE)).sort(compared);
+    read.push(...page);
+    const end = page.at(PAGE - 1);
+    from = end !== undefined && compared(end, last) < 0 ? end : undefined;
+  }
+  return read;
+}
 
 onNews(useTimeline.getState().apply);
 

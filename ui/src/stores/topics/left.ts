@@ -6,17 +6,18 @@ import { JOINS, standingQuery, type Followed } from "../app/queries";
 
 export type LeftTopic = TopicView & LeftTopicView;
 
-type LeftStore = Followed & { topics: readonly LeftTopic[]; isLoaded: boolean };
+type LeftStore = Followed & { topics: readonly LeftTopic[] };
 
 const read = async () => (await ipc.leftTopics()).map((left) => ({ ...STOPPED, ...left }));
 
 export const useLeft = create<LeftStore>((set) => ({
   topics: [],
-  isLoaded: false,
   ...standingQuery(read, {
     start: "later",
-    on: JOINS,
-    show: (topics) => set({ topics, isLoaded: true }),
+
+    // The node tells of an erased topic as of a changed name.
+    on: [...JOINS, "names"],
+    show: (topics) => set({ topics }),
   }),
 }));
 

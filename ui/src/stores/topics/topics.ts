@@ -1,8 +1,8 @@
 // The joined topics and their counts. Asked again at most once a second, however much happens.
+import { replaceEqualDeep } from "@tanstack/react-query";
 import { create } from "zustand";
 import { isMember } from "../../domain/groups";
 import { titleOf } from "../../domain/names";
-import { keptIfSame } from "../../domain/same";
 import { unreadAfterMark } from "../../domain/unread";
 import * as ipc from "../../ipc";
 import type { AppError, AuthorView, NodeEvent, TopicId, TopicView } from "../../ipc/bindings";
@@ -125,11 +125,11 @@ export const useTopics = create<TopicsStore>((set, get) => {
       const { topics, heldTimes } = get();
       if (isHeld === (heldTimes !== null)) return;
       set({ heldTimes: isHeld ? lastPostTimes(topics) : null });
-      if (!isHeld) set({ topics: keptIfSame(topics, sorted(topics)) });
+      if (!isHeld) set({ topics: replaceEqualDeep(topics, sorted(topics)) });
     },
     set: (told) => {
       const { topics: before, isLoaded } = get();
-      const topics = keptIfSame(before, sorted(told));
+      const topics = replaceEqualDeep(before, sorted(told));
       if (topics !== before || !isLoaded) set({ topics, isLoaded: true });
       // Read on another device, or in a terminal. An answer from before a post came says nothing about it.
       for (const { id, unread } of before) {
