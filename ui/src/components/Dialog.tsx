@@ -3,6 +3,7 @@
 import { useEffect, useId, useRef, useState, type ReactNode } from "react";
 import { X } from "lucide-react";
 import { useText } from "../i18n";
+import { warnOfUnload } from "../stores/app/unsaved";
 import { Button, IconButton } from "./Button";
 import { holdFocus, moveFocus, isTyping, trapTab } from "./focus";
 import { useBack } from "./useBack";
@@ -37,6 +38,7 @@ export function Dialog(props: DialogProps) {
   useEffect(() => {
     if (isAsking) moveFocus(stay.current);
   }, [isAsking]);
+  useEffect(() => (isUnsaved === true ? warnOfUnload() : undefined), [isUnsaved]);
   const leave = () => {
     if (isUnsaved !== true) {
       onClose();

@@ -2,21 +2,26 @@
 import { useToasts } from "../stores/app/toasts";
 
 export async function copyText(text: string): Promise<void> {
+  const { show } = useToasts.getState();
   try {
     await navigator.clipboard.writeText(text);
   } catch {
-    copyBySelection(text);
+    if (!copyBySelection(text)) {
+      show({ kind: "error", text: (t) => t.notCopied, key: "copied" });
+      return;
+    }
   }
-  useToasts.getState().show({ kind: "done", text: (t) => t.copied, key: "copied" });
+  show({ kind: "done", text: (t) => t.copied, key: "copied" });
 }
 
-/** For web views that keep the clipboard from pages. */
-function copyBySelection(text: string): void {
+/** For web views that keep the clipboard from pages. Returns whether it has copied. */
+function copyBySelection(text: string): boolean {
   const field = document.createElement("textarea");
   field.value = text;
   field.className = "hidden-text";
   document.body.append(field);
   field.select();
-  document.execCommand("copy");
+  const isCopied = document.execCommand("copy");
   field.remove();
+  return isCopied;
 }

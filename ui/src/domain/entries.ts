@@ -1,18 +1,22 @@
 // The part of a topic's entries that is held: every key that was read, without gaps, from the first
-// one with the prefix on. Pure. An older write never takes the place of a newer one, in whatever
+// one that matches the filter on. Pure. An older write never takes the place of a newer one, in whatever
 // order pages and news come.
 import type { AuthorView, PostState } from "../ipc/bindings";
 import { comparedKeys, comparedWrites, type EntryRow } from "./entry";
 
 export type EntryList = {
-  readonly prefix: string;
+  readonly filter: string;
   /** By key. Keys that were deleted while they were held stay, as such. */
   readonly rows: readonly EntryRow[];
   /** The last key that was read; null once there are no more. */
   readonly next: string | null;
 };
 
-export const emptyList = (prefix: string): EntryList => ({ prefix, rows: [], next: null });
+export const emptyList = (filter: string): EntryList => ({ filter, rows: [], next: null });
+
+/** Whether a key contains the filter, in capital or small letters. */
+export const matches = (key: string, filter: string): boolean =>
+  key.toLowerCase().includes(filter.toLowerCase());
 
 /** Where the key stands, or would stand. */
 export function positionOf(
@@ -90,14 +94,16 @@ export function withPage(
   page: readonly EntryRow[],
   next: string | null,
 ): EntryList {
-  return { ...list, rows: merged(list.rows, page), next };
+  // A node of version 0.5.0 ignores the filter.
+  const matching = page.filter(({ key }) => matches(key, list.filter));
+  return { ...list, rows: merged(list.rows, matching), next };
 }
 
 /** Writes came in. Those of keys that were not read yet are not held: their page will have them. */
 export function withWrites(list: EntryList, writes: Iterable<EntryRow>): EntryList {
-  const { next, prefix } = list;
+  const { next, filter } = list;
   const held = [...writes].filter(
-    ({ key }) => key.startsWith(prefix) && (next === null || comparedKeys(key, next) <= 0),
+    ({ key }) => matches(key, filter) && (next === null || comparedKeys(key, next) <= 0),
   );
   const rows = held.length === 0 ? list.rows : merged(list.rows, held);
   return rows === list.rows ? list : { ...list, rows };

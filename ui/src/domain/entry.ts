@@ -127,12 +127,12 @@ export function keyParts(key: string): { path: string; name: string } {
 /** The beginnings, up to a stroke, that most of the keys share, each with how many have it. */
 export function beginningsOf(
   rows: readonly EntryRow[],
-  prefix: string,
+  filter: string,
   most: number,
 ): { beginning: string; count: number }[] {
   const counts = new Map<string, number>();
   for (const { key, kind } of rows) {
-    const at = key.indexOf("/", prefix.length);
+    const at = key.indexOf("/", key.startsWith(filter) ? filter.length : 0);
     if (at < 0 || kind === "deleted") continue;
     const beginning = key.slice(0, at + 1);
     counts.set(beginning, (counts.get(beginning) ?? 0) + 1);

@@ -3,7 +3,10 @@ import type { FirstLine, PostView, RequestView, TopicView } from "../ipc/binding
 import { filesOf } from "./files";
 import { textOf } from "./post";
 
-export const firstMessagesOf = (topic: TopicView): readonly FirstLine[] => topic.talk?.lines ?? [];
+const NONE: readonly FirstLine[] = [];
+
+export const firstMessagesOf = (topic: TopicView): readonly FirstLine[] =>
+  topic.talk?.lines ?? NONE;
 
 /** The unread posts and first messages of a topic. */
 export const unreadIn = (topic: TopicView): number =>
@@ -39,4 +42,22 @@ function asFirstMessage(post: PostView): FirstLine {
     is_cut: false,
     is_new: false,
   };
+}
+
+/**
+ * Where first messages stand among posts, which are given by their times, oldest first. The key is the index of the
+ * post that they follow, and -1 for those before all posts. A message beyond a side that has more posts is left out.
+ */
+export function placedAmong(
+  messages: readonly FirstLine[],
+  times: readonly number[],
+  { hasOlder, hasNewer }: { hasOlder: boolean; hasNewer: boolean },
+): ReadonlyMap<number, readonly FirstLine[]> {
+  const places = new Map<number, FirstLine[]>();
+  for (const message of messages) {
+    const after = times.findLastIndex((at) => at <= Date.parse(message.at));
+    if ((hasOlder && after === -1) || (hasNewer && after === times.length - 1)) continue;
+    places.set(after, [...(places.get(after) ?? []), message]);
+  }
+  return places;
 }

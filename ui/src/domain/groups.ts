@@ -1,5 +1,5 @@
 // The groups of the topic list: private topics, talks, invites that wait, and public topics. Pure.
-import type { Standing, TopicView } from "../ipc/bindings";
+import type { Standing, TalkView, TopicView } from "../ipc/bindings";
 
 export type Group = "private" | "talks" | "invites" | "public";
 
@@ -10,10 +10,15 @@ export type Grouped = Partial<Pick<TopicView, "visibility" | "standing" | "talk"
 /** Those who belong to the topic, or did. */
 const KNOWN: readonly (Standing | undefined)[] = [undefined, "in", "out", "left"];
 
+/** Whether the user has accepted an invite to the private topic, and nobody has let this device in. */
+export const isNotLetIn = (topic: Grouped): boolean =>
+  topic.visibility === "private" && !KNOWN.includes(topic.standing);
+
 export function groupOf(topic: Grouped): Group {
   if (topic.visibility !== "private") return "public";
-  if (!KNOWN.includes(topic.standing)) return "invites";
-  return topic.talk === undefined ? "private" : "talks";
+  // Both people write in a talk before it lets the second one in.
+  if (topic.talk !== undefined) return "talks";
+  return isNotLetIn(topic) ? "invites" : "private";
 }
 
 /** Whether the list shows it with its last line, and orders it by that. */
@@ -23,6 +28,10 @@ export const isConversation = (topic: Grouped): boolean =>
 /** Whether this device belonged to the private topic once: nobody is looked for there any more. */
 export const isOver = ({ standing }: { standing?: Standing }): boolean =>
   standing === "out" || standing === "left";
+
+/** Whether a talk takes no more messages. One whose other person has lost their devices may go on. */
+export const hasEnded = (talk: TalkView | undefined): boolean =>
+  talk?.is_over === true && talk.has_lost_device !== true;
 
 /** Whether this device belongs to the private topic, as far as anybody knows. */
 export const isMember = ({ visibility, standing }: TopicView): boolean =>

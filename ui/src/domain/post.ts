@@ -154,7 +154,7 @@ export const textOf = (post: PostView): string =>
   post.edited === null ? firstTextOf(post) : withoutUrls(post.edited.text, post);
 
 /** The post itself; of a repost, the one that it shows. */
-const shownOf = (post: PostView): PostView =>
+export const shownOf = (post: PostView): PostView =>
   textOf(post) === "" && urlsOf(post).length === 0 ? (post.quote?.post ?? post) : post;
 
 /** What a post says; of a repost what it shows, and of files without words their descriptions. */

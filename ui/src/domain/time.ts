@@ -33,6 +33,13 @@ export function clockWithSeconds(at: number, language: Language): string {
   return format(at, language, { timeStyle: "medium" });
 }
 
+/** The same with milliseconds: "18:20:04.207" or "6:20:04.207 PM". */
+export function clockWithMs(at: number, language: Language): string {
+  const ms = String(new Date(at).getMilliseconds()).padStart(3, "0");
+  // "PM" may follow the seconds.
+  return clockWithSeconds(at, language).replace(/\d(?=\D*$)/, (digit) => `${digit}.${ms}`);
+}
+
 /** The local day as one number that grows with time. */
 export function dayOf(at: number): number {
   const date = new Date(at);

@@ -46,6 +46,7 @@ export const en = {
   close: "Close",
   cancel: "Cancel",
   fillIn: "Fill in this field.",
+  discardTitle: "Leave without saving?",
   discardAsk: "Your text is not saved yet.",
   discard: "Discard",
   goOn: "Keep writing",
@@ -54,6 +55,7 @@ export const en = {
   copyDetails: "Copy details",
   copy: "Copy",
   copied: "Copied",
+  notCopied: "Could not copy it. Select the text, and copy it yourself.",
   tryAgain: "Try again",
   /** Between two things that are said in one line. */
   between: " · ",
@@ -266,7 +268,7 @@ export const en = {
   entries: {
     of: (name: string) => `Key-value store of ${name}`,
     readFailed: "Could not load the values",
-    filter: "Key begins with",
+    filter: "Find a key",
     clearFilter: "Show all keys",
     goneShown: (n: number) => `${grouped(n)} without a value`,
     add: "New value",
@@ -286,8 +288,8 @@ export const en = {
     emptyText:
       "Everybody here shares values under keys, such as rooftop/ip. Of several writes the newest counts, on every device alike.",
     addFirst: "Write the first value",
-    nothingTitle: (prefix: string) => `No key begins with ${prefix}`,
-    nothingText: "Keys are case-sensitive.",
+    nothingTitle: (text: string) => `No key contains ${text}`,
+    nothingText: "Only keys are searched, not their values.",
     bytes: (n: number) => s(n, "byte", "bytes"),
     binary: (size: string) => `binary, ${size}`,
     binaryText: (size: string) => `Binary, ${size}. It is not shown as text.`,
@@ -374,8 +376,9 @@ export const en = {
     keyMissing: "Type a key first.",
     keyTooLong: (n: number) => `Too long: ${grouped(n)} of at most 256 bytes.`,
     value: "Value",
-    valueHelp: (size: string) => `${size} of at most 64 kB. Everybody in the topic can read it.`,
-    valueTooLong: (size: string) => `Too long: ${size} of at most 64 kB.`,
+    valueHelp: (n: number) =>
+      `${grouped(n)} of at most 65,536 bytes. Everybody in the topic can read it.`,
+    valueTooLong: (n: number) => `Too long: ${grouped(n)} of at most 65,536 bytes.`,
     binaryReplaced: (size: string) =>
       `The current value is binary (${size}). Your text replaces it.`,
     typeFirst: "Type the text that replaces it.",

@@ -62,6 +62,9 @@ export const inboxEn = {
   toTopic: (name: string, shared: string | null) =>
     `To the private topic ${name}.${shared === null ? "" : ` You are both in ${shared}.`}`,
   talk: "Message",
+  directMessage: "Direct message",
+  unreachable: (name: string) =>
+    `You cannot message ${name}, because you are in no topic together.`,
   accept: "Accept",
   join: "Join",
   notNow: "Not now",

@@ -57,6 +57,8 @@ export const inboxJa: typeof inboxEn = {
   toTopic: (name, shared) =>
     `非公開トピック ${name} への招待です。${shared === null ? "" : `二人とも ${shared} のメンバーです。`}`,
   talk: "メッセージ",
+  directMessage: "ダイレクトメッセージ",
+  unreachable: (name) => `共通のトピックがないため、${name} さんにはメッセージを送れません。`,
   accept: "承諾",
   join: "参加",
   notNow: "今はしない",

@@ -84,7 +84,7 @@ export const mailboxEn = {
   hideAddress: "Hide the address",
   remove: "Remove",
   missing: (names: readonly string[]) =>
-    `Waiting for ${listed(names)} to say yes, or to be online again. The question reaches them when you are online together.`,
+    `${listed(names)} ${names.length === 1 ? "is" : "are"} not using this mailbox now. They may have said no, not answered yet, or been away for weeks. Your messages reach them when you are online together.`,
   unaware: (names: readonly string[]) =>
     `This device cannot open the messages of ${listed(names)}. They do not know it yet, or it was removed.`,
   waiting: (n: number) =>

@@ -82,7 +82,7 @@ export const mailboxJa: typeof mailboxEn = {
   hideAddress: "アドレスを隠す",
   remove: "外す",
   missing: (names) =>
-    `${names.map((name) => `${name} さん`).join("、")}の返事か、次の接続を待っています。提案は、同時にオンラインになったときに届きます。`,
+    `${names.map((name) => `${name} さん`).join("、")}は、いまこのメールボックスを使っていません。断ったか、まだ答えていないか、何週間も接続していないかのいずれかです。メッセージは同時にオンラインのときに届きます。`,
   unaware: (names) =>
     `${names.map((name) => `${name} さん`).join("、")}のメッセージは、このデバイスでは開けません。このデバイスがまだ知られていないか、トピックから外されています。`,
   waiting: (n) => `${grouped(n)} 件の更新が送信待ちです。kukuri は起動したままにしてください。`,

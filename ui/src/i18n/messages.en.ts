@@ -17,6 +17,8 @@ export const messagesEn = {
     locationText: "A file in this message includes its location.",
     locationDo: "Forward anyway",
     fetching: "Downloading the files. Keep this open until they are forwarded.",
+    partly: (sent: number, all: number) =>
+      `Only ${String(sent)} of the ${String(all)} files have been forwarded so far.`,
     sent: (into: string) => `Forwarded to ${into}`,
     failed: "Could not forward it",
   },

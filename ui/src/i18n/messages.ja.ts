@@ -19,6 +19,8 @@ export const messagesJa: typeof messagesEn = {
     locationText: "このメッセージのファイルには、撮影場所が記録されています。",
     locationDo: "このまま転送",
     fetching: "先にダウンロードしています。この画面を開いたままにすると、終わりしだい転送します。",
+    partly: (sent, all) =>
+      `${String(all)} 件のファイルのうち、転送できたのはまだ ${String(sent)} 件です。`,
     sent: (into) => `${into} に転送しました`,
     failed: "転送できませんでした",
   },

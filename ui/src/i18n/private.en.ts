@@ -216,6 +216,8 @@ export const privateEn = {
     title: "Open invites",
     show: "Show",
     by: (name: string) => `by ${name}`,
+    to: (name: string) => `Sent to ${name}`,
+    words: (words: string) => `Safety words: ${words}`,
     whom: (isOnce: boolean, until: Moment | null) =>
       `${isOnce ? "for one person" : "for anyone who has it"}${until === null ? "" : `, until ${until.full}`}`,
     usedBy: (names: readonly string[]) => `Used by ${names.join(", ")}`,
@@ -344,8 +346,15 @@ export const privateEn = {
       "The owner key stays on this device, and you can return with it. Settings, “Devices and backup” moves it to a file.",
   },
 
+  copyCommand: "Copy the command",
+
   erase: {
     open: "Erase from this device",
+    how: "How to erase it",
+    howOrReturn: "How to erase it, or return",
+    onComputer: "A browser cannot erase a topic. Run this in a terminal on your computer:",
+    afterLeaving:
+      "To erase its messages, run this in a terminal on your computer after you have left:",
     title: (name: string) => `Erase ${name}?`,
     text: "Its messages, its member history and its keys are permanently deleted from this device. Nobody is told. Your other devices and your backups keep theirs.",
     ownerKey: (name: string) =>
@@ -358,6 +367,7 @@ export const privateEn = {
 
   return: {
     do: "Return as the owner",
+    onComputer: "To return as the owner, run this there instead:",
     title: (name: string) => `Return to ${name} as the owner?`,
     joins: "You join with the owner key on this device, and get a new member key.",
     removes:

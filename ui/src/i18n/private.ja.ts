@@ -197,6 +197,8 @@ export const privateJa: PrivateText = {
     title: "有効な招待",
     show: "表示",
     by: (name) => `${san(name)}が作成`,
+    to: (name) => `${san(name)}宛て`,
+    words: (words) => `照合ワード：${words}`,
     whom: (isOnce, until) =>
       `${isOnce ? "一人用" : "招待を持つ人用"}${until === null ? "" : `・${until.full} まで`}`,
     usedBy: (names) => `${names.map(san).join("、")}が使いました`,
@@ -318,7 +320,15 @@ export const privateJa: PrivateText = {
       "所有者の鍵はこのデバイスに残り、その鍵で戻れます。設定の「デバイスとバックアップ」でファイルに移せます。",
   },
 
+  copyCommand: "コマンドをコピー",
+
   erase: {
+    how: "消去するには",
+    howOrReturn: "消去するには、または戻るには",
+    onComputer:
+      "ブラウザーからはトピックを消去できません。パソコンのターミナルで次を実行してください。",
+    afterLeaving:
+      "メッセージを消去するには、退出したあとでパソコンのターミナルで次を実行してください。",
     open: "このデバイスから消去",
     title: (name) => `${name} を消去しますか？`,
     text: "このデバイスにあるメッセージ、メンバーの履歴、鍵を削除します。元には戻せません。誰にも通知せず、ほかのデバイスとバックアップには残ります。",
@@ -332,6 +342,7 @@ export const privateJa: PrivateText = {
   },
 
   return: {
+    onComputer: "オーナーとして戻るには、代わりに次を実行してください。",
     do: "所有者として戻る",
     title: (name) => `${name} に所有者として戻りますか？`,
     joins: "このデバイスにある所有者の鍵で参加し、新しいメンバーの鍵を作ります。",

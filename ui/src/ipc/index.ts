@@ -25,7 +25,14 @@ import type {
   TopicId,
 } from "./bindings";
 import { tauri } from "./tauri";
-import { asAppError, type Args, type CommandName, type Result, type Transport } from "./transport";
+import {
+  asAppError,
+  type Args,
+  type CommandName,
+  type IdRef,
+  type Result,
+  type Transport,
+} from "./transport";
 
 let transport: Transport = tauri;
 
@@ -70,7 +77,7 @@ export const subscribe = (onBatch: (batch: NewsBatch) => void) => transport.subs
 export const pictureUrl: Transport["pictureUrl"] = (...args) => transport.pictureUrl(...args);
 
 /** Requests name a topic by its id: two topics may share a name, and a name may change. */
-const ref = (topic: TopicId) => `id:${topic}`;
+export const ref = (topic: TopicId): IdRef => `id:${topic}`;
 const refOrAll = (topic: TopicId | null) => (topic === null ? null : ref(topic));
 
 export const initP2p = () => call("init_p2p", {});
@@ -234,7 +241,11 @@ export const deleteEvent = (topic: TopicId, id: string, request?: string) =>
 export const deleteAtClose = (topic: TopicId, id: string, is_pending: boolean) =>
   call("delete_at_close", { topic: ref(topic), id, is_pending });
 export const search = (query: FindQuery) =>
-  call("search", { ...query, topic: refOrAll(query.topic) });
+  call("search", { ...query, topic: refOrAll(query.topic) }).catch((thrown: unknown) => {
+    // A text without a word, such as "*", is a mistake in a script, but only a step on the way while somebody types.
+    if (errorOf(thrown).problem.kind === "empty_query") return [];
+    throw thrown;
+  });
 export const talk = (person: string, through_public = false) =>
   call("talk", { person, through_public });
 export const markFirstMessagesSeen = (topic: TopicId, until: number) =>

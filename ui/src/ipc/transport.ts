@@ -15,6 +15,9 @@ export type CommandName = keyof Calls;
 export type Args<K extends CommandName> = Calls[K]["args"];
 export type Result<K extends CommandName> = Calls[K]["result"];
 
+/** A topic as a request names it. The node would take a bare id for a name. */
+export type IdRef = `id:${TopicId}`;
+
 export type Transport = {
   /** By the `id`, a browser's node knows a request that the caller repeats. */
   call: <K extends CommandName>(name: K, args: Args<K>, id?: string) => Promise<Result<K>>;
@@ -36,7 +39,7 @@ export type Upload = { id: string; signal?: AbortSignal; onProgress?: (sent: num
 export type BrowserSide = {
   can: (name: CommandName) => boolean;
   /** The address at which the node serves a file for playing. */
-  playUrl: (topic: TopicId, file: FileId) => Promise<string>;
+  playUrl: (topic: IdRef, file: FileId) => Promise<string>;
   /** Opens the browser's file dialog. Call it within a click or a key press. */
   chooseFiles: (purpose: "post" | "camera") => Promise<File[]>;
   /** The files of the last drop, once. */

@@ -84,7 +84,7 @@ test("a post waits in the mailbox while nobody is online", async ({
   const dialog = page.getByRole("dialog");
   await expect(dialog).toContainText(host);
   await button(page, "Switch on").click();
-  await expect(dialog).toContainText("Waiting for Ken to say yes");
+  await expect(dialog).toContainText("Ken is not using this mailbox");
 
   const kens = await browser.newPage();
   await open(ken, kens);
@@ -92,7 +92,7 @@ test("a post waits in the mailbox while nobody is online", async ({
   await expect(question).toContainText(`${host} would see your IP address`);
   await button(kens, "Use it").click();
   await expect(question).toBeHidden();
-  await expect(dialog).not.toContainText("to say yes");
+  await expect(dialog).not.toContainText("not using this mailbox");
   await expect(dialog).toContainText("Working");
   await kens.close();
   await ken.stop();
@@ -130,6 +130,10 @@ test("a new talk opens although the two never meet @long", async ({ page, nodes,
   await ken.signIn(page);
   await page.locator(".list-scroll .row", { hasText: "are you free?" }).click();
   await expect(page.getByText(/You and .Mika. need not be online together/)).toBeVisible();
+  await expect(page.locator(".head-topic")).toContainText("Direct message");
+  await expect(page.getByRole("region", { name: "Direct messages" })).toContainText("Mika");
+  await write(page, "yes, at six");
+  await expect(page.locator("main").getByRole("img", { name: "In the mailbox" })).toBeVisible();
   await ken.json("sync", topic, "--mailbox");
   await ken.stop();
 
@@ -137,16 +141,18 @@ test("a new talk opens although the two never meet @long", async ({ page, nodes,
   await mika.json("sync", topic, "--mailbox");
   const talk = () => mika.request("topic.list", {}).then((all) => all.find((it) => it.talk));
   await expect.poll(async () => (await talk())?.talk?.has_come, OFTEN).toBe(true);
+  // His answer is no post yet, and stands between hers.
+  await page.goto(mika.url + (await mika.pathOf("@ken")));
+  await write(page, "see you");
+  const conversation = ["are you free?", "yes, at six", "see you"];
+  await expect(page.locator("main .feed .post-text")).toHaveText(conversation);
   const showMailbox = () => mika.request("mailbox.show", { topic: "@ken" });
-  await expect.poll(showMailbox, OFTEN).toMatchObject({ waiting: 0, relays: [{ state: "ready" }] });
+  const isDeposited = { waiting: 0, unsent: 0, relays: [{ state: "ready" }] };
+  await expect.poll(showMailbox, OFTEN).toMatchObject(isDeposited);
   await mika.stop();
   await ken.start();
-  await page.goto(ken.url);
-  await page
-    .locator(".list-scroll .row", { hasText: "Mika" })
-    .filter({ hasText: "are you free?" })
-    .click();
-  await expect(postTexts(page)).toHaveText(["are you free?"]);
+  await page.goto(ken.url + (await ken.pathOf("@mika")));
+  await expect(postTexts(page)).toHaveText(conversation);
 });
 
 test("the terminal saves a small copy, and says at Ctrl-C what waits @long", async ({
@@ -230,14 +236,14 @@ test("the page leads from the first start to a family with a mailbox and a backu
   await keep(mika, "offers");
   await press(mika, "Set up a mailbox");
   await press(mika, "Switch on");
-  await expect(mika.getByRole("dialog")).toContainText("to say yes");
+  await expect(mika.getByRole("dialog")).toContainText("not using this mailbox");
   await keep(mika, "mailbox");
   for (const guest of guests) {
     await expect(guest.page.locator(".list-scroll")).toContainText("Mailbox suggested");
     await keep(guest.page, "proposal");
     await press(guest.page, "Use it");
   }
-  await expect(mika.getByRole("dialog")).not.toContainText("to say yes");
+  await expect(mika.getByRole("dialog")).not.toContainText("not using this mailbox");
   await mika.keyboard.press("Escape");
 
   const passphrase = node.settings["keyring.passphrase_file"] ?? "";

@@ -179,6 +179,35 @@ test("a message is pushed only if the tab in the background does not answer", as
   expect(await (await taken).json()).toEqual({ result: [] });
 });
 
+test("an open page closes the notification of a post that was read elsewhere", async ({
+  page,
+  context,
+  nodes,
+}) => {
+  await context.grantPermissions(["notifications"]);
+  const [mika, ken] = await nodes.pair();
+  await mika.signIn(page);
+  await awaitWorker(page);
+  await openSettings(page);
+  const ids = [];
+  for (const text of ["@Mika first", "@Mika second"]) {
+    ids.push((await ken.request("post", { topic: "lobby", text })).event.id);
+  }
+  await expect(page).toHaveTitle(/^\(2\) /);
+  // The worker shows them like this after a push. The node then sends an open page no withdrawal.
+  const topic = (await mika.request("topic.list", {}))[0]?.id;
+  await page.evaluate(
+    async (all) => {
+      const registration = await navigator.serviceWorker.ready;
+      for (const data of all) await registration.showNotification("Ken", { body: data.post, data });
+    },
+    ids.map((post) => ({ topic, post })),
+  );
+  await expect.poll(() => shownOn(page), OFTEN).toHaveLength(2);
+  await mika.request("mark_read", { topic: "lobby", up_to: ids[0] });
+  await expect.poll(() => shownOn(page), OFTEN).toEqual([["Ken", ids[1]]]);
+});
+
 test("a browser that blocks notifications says so", async ({ page, context, nodes, service }) => {
   // Each permission that is not granted is then denied.
   await context.grantPermissions([]);

@@ -1,4 +1,4 @@
-// Saves all photos of a post, and first fetches those that are not here.
+// Saves all photos of a message, and first fetches those that are not here.
 import { Images } from "lucide-react";
 import { filesOf, isPicture, phaseOf } from "../../domain/files";
 import type { Text } from "../../i18n";
@@ -12,13 +12,14 @@ import {
   useFiles,
   watchFile,
 } from "../../stores/files/files";
+import { partsOf } from "../../stores/posts/parts";
 import { leftTopic } from "../../stores/topics/left";
 import { useToasts } from "../../stores/app/toasts";
 import type { MenuItem } from "../Menu";
 
-/** The menu item, for a post with several photos. */
+/** The menu item, for a message with several photos. */
 export function saveAllItems(topic: string, post: PostView, t: Text): MenuItem[] {
-  const photos = filesOf(post).filter(isPicture);
+  const photos = partsOf(topic, post).flatMap(filesOf).filter(isPicture);
   if (photos.length < 2) return [];
   const label = t.touches.saveAll;
   const icon = <Images size={16} strokeWidth={1.75} aria-hidden="true" />;

@@ -10,7 +10,14 @@ import { SecretNotice } from "../SecretNotice";
 import { useEnterPosts } from "../useEnterPosts";
 import { directionOf } from "../../domain/direction";
 
-export function EditField({ edit, names }: { edit: Edit; names: readonly string[] }) {
+type EditFieldProps = {
+  edit: Edit;
+  names: readonly string[];
+  /** The text is a caption, which may be removed. */
+  hasFiles: boolean;
+};
+
+export function EditField({ edit, names, hasFiles }: EditFieldProps) {
   const t = useText();
   const language = useLanguage();
   const enterPosts = useEnterPosts();
@@ -27,8 +34,9 @@ export function EditField({ edit, names }: { edit: Edit; names: readonly string[
     giveUp(edit.id);
     focusComposer();
   };
+  const isEmpty = edit.text.trim() === "" && !hasFiles;
   const submit = (allowsSecret = false) => {
-    if (edit.text.trim() === "") return;
+    if (isEmpty) return;
     focusComposer();
     saveEdit(edit, allowsSecret);
   };
@@ -76,7 +84,7 @@ export function EditField({ edit, names }: { edit: Edit; names: readonly string[
         </Button>
         <Button
           size="small"
-          look={edit.text.trim() === "" ? "quiet" : "main"}
+          look={isEmpty ? "quiet" : "main"}
           onClick={() => {
             submit();
           }}

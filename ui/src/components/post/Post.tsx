@@ -11,6 +11,7 @@ import {
 import { Bookmark, MessagesSquare, Reply } from "lucide-react";
 import { markOn } from "../../domain/delivery";
 import { boxOf, filesOf, isPicture, urlsOf } from "../../domain/files";
+import { hasEnded } from "../../domain/groups";
 import { isEarlier, isOwnPost } from "../../domain/moves";
 import { isNotes, isolated, nameOf } from "../../domain/names";
 import { parentFrom, textOf, writtenAt } from "../../domain/post";
@@ -118,7 +119,8 @@ export const Post = memo(function Post(props: PostProps) {
   const { id } = post.event;
   const edit = useEdits((store) => store.edits[id] ?? null);
   const isTopicReadOnly = useIsReadOnly(topic);
-  const isReadOnly = isTopicReadOnly || isEarlier(post);
+  const isEnded = useTopics(({ topics }) => hasEnded(topics.find((one) => one.id === topic)?.talk));
+  const isReadOnly = isTopicReadOnly || isEnded || isEarlier(post);
   const isOwn = isOwnPost(post, own.pubkey);
   const isDeleted = post.deleted_at !== null;
   const isHidden = post.hidden_by !== undefined && !isOwn;

@@ -1,5 +1,5 @@
 // What a post says: its text or the field that edits it, its files, what it quotes, and its text before an edit.
-import { urlsOf } from "../../domain/files";
+import { filesOf, urlsOf } from "../../domain/files";
 import { langOf } from "../../domain/language";
 import { cleanText, isolated, nameOf } from "../../domain/names";
 import { firstTextOf, textOf } from "../../domain/post";
@@ -43,7 +43,7 @@ export function PostContent(props: PostContentProps) {
     <>
       {props.isBubble ? files : null}
       {edit !== null ? (
-        <EditField edit={edit} names={props.names} />
+        <EditField edit={edit} names={props.names} hasFiles={filesOf(post).length > 0} />
       ) : text === "" && files !== null ? null : text === "" && post.quote !== null ? (
         <Reposted />
       ) : (

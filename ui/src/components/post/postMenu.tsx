@@ -18,9 +18,11 @@ import {
   UserRound,
   VolumeX,
 } from "lucide-react";
+import { filesOf } from "../../domain/files";
+import { hasEnded } from "../../domain/groups";
 import { linkTo } from "../../domain/link";
 import { isEarlier } from "../../domain/moves";
-import { shownTextOf } from "../../domain/post";
+import { shownOf, textOf } from "../../domain/post";
 import { isolated, nameOf } from "../../domain/names";
 import type { Text } from "../../i18n";
 import type { FileView, PostView } from "../../ipc/bindings";
@@ -33,7 +35,7 @@ import { isPinned, setPin } from "../../stores/posts/pins";
 import { useTopics } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
 import { copyText } from "../clipboard";
-import { fileItemsOf } from "../files/fileMenu";
+import { fileItemsOf, stepsOf } from "../files/fileMenu";
 import { saveAllItems } from "../files/saveAll";
 import type { MenuItem } from "../Menu";
 import { forwardItems } from "./forwardItem";
@@ -85,16 +87,22 @@ export function itemsOf(
   const pinned = followsOther(topic) ? null : isPinned(topic, id);
   const { topics } = useTopics.getState();
   const linked = topics.find((one) => one.id === topic && one.visibility === "public");
-  // Pins come along with a move, and can still be taken away.
+  const files = filesOf(post);
+  const text = textOf(shownOf(post));
+  const isEnded = hasEnded(topics.find((one) => one.id === topic)?.talk);
+  // Pins come along with a move, and can still be taken away. So can the messages of a talk that has ended.
   const mayWrite = (key: string) =>
-    !isTopicReadOnly && (!isEarlier(post) || (key === "pin" && pinned === true));
+    !isTopicReadOnly &&
+    (!isEnded || key === "delete") &&
+    (!isEarlier(post) || (key === "pin" && pinned === true));
   return [
     ...(file === null ? [] : fileItemsOf(topic, file, t)),
+    ...(file === null && files.length === 1 ? files.flatMap((one) => stepsOf(topic, one, t)) : []),
     ...saveAllItems(topic, post, t),
     ...(address === "" ? [] : [of("address", t.link.copy, <Link {...ICON} />, copy(address))]),
     ...(marked === "" ? [] : [of("marked", t.copyMarked, <Copy {...ICON} />, copy(marked))]),
     of("reply", t.replyTo, <Reply {...ICON} />, wishes.onReply),
-    of("text", t.copyText, <Copy {...ICON} />, copy(shownTextOf(post))),
+    ...(text === "" ? [] : [of("text", t.copyText, <Copy {...ICON} />, copy(text))]),
     ...(isOwn
       ? [
           of("edit", t.editPost, <Pencil {...ICON} />, () => {

@@ -164,7 +164,7 @@ it("asks for an update of a node that lacks the method, and stays connected", as
   const refusal = (message: string) => Response.json({ error: { code: "request", message } });
   const found = () =>
     request("community.found", {
-      topic: "lobby",
+      topic: "id:1",
       people: [],
       about: null,
       announcement: null,

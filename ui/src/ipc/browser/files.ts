@@ -11,6 +11,7 @@ import { scaledPhoto } from "./scale";
 import { fetchAsFile, saveBySheet, savesBySheet } from "./share-sheet";
 import { navigateToDownload } from "./tunnel";
 import { upload } from "./upload";
+import type { IdRef } from "../transport";
 
 /** A larger file holds no secret of kukuri. */
 const SECRET_BYTES_MAX = 16 * 1024;
@@ -69,14 +70,18 @@ export async function droppedSecret(): Promise<DroppedFile | null> {
   return found.find(({ secret }) => secret !== null) ?? found[0] ?? null;
 }
 
+/** Chromium starts ten downloads in a second, and drops further ones without a word. */
+const DOWNLOAD_PAUSE_MS = 150;
+
 /** Has the browser save files of the node. Without a name, each gets the one that its post gives it. */
-export async function download(topic: string, ids: string[], name: string | null): Promise<void> {
+export async function download(topic: IdRef, ids: string[], name: string | null): Promise<void> {
   const addressOf = async (file: string) =>
     ticketAddress(await request("download", { topic, file, name }));
   if (savesBySheet()) {
     return saveBySheet(() => Promise.all(ids.map((id) => addressOf(id).then(fetchAsFile))));
   }
-  for (const id of ids) {
+  for (const [index, id] of ids.entries()) {
+    if (index > 0) await new Promise((done) => setTimeout(done, DOWNLOAD_PAUSE_MS));
     const address = await addressOf(id);
     if (isTunnel) await navigateToDownload(address);
     else saveLink(address);

@@ -3,7 +3,7 @@
 import { CommandFailed } from "..";
 import type { AppError, BrowserCommands, SignIn } from "../bindings";
 import { newId } from "../id";
-import type { Calls } from "../transport";
+import type { Calls, IdRef } from "../transport";
 import {
   cancelled,
   isUnreachable,
@@ -20,6 +20,7 @@ import { fetchNode } from "./tunnel";
 
 type Methods = Calls & BrowserCommands;
 export type Method = keyof Methods;
+type Params<K extends Method> = Methods[K]["args"] & { topic?: IdRef };
 
 /** For the methods that encode pictures, check a large file or try servers. */
 const SLOW_ANSWER_MS = 180_000;
@@ -154,7 +155,7 @@ export async function askNode(path: string, question: Question, patienceMs = ANS
 /** Calls a method. A caller that will repeat the call later gives its `id`. */
 export function request<K extends Method>(
   method: K,
-  params: Methods[K]["args"],
+  params: Params<K>,
   id = IDEMPOTENT.test(method) ? undefined : newId(),
 ): Promise<Methods[K]["result"]> {
   const patienceMs = SLOW.includes(method) ? SLOW_ANSWER_MS : ANSWER_MS;

@@ -2,7 +2,7 @@
 import { webAddress } from "../../domain/link";
 import { numberOf } from "../../domain/phone";
 import { BROWSER_METHODS } from "../bindings";
-import type { Args, BrowserSide, CommandName, Result, Transport } from "../transport";
+import type { Args, BrowserSide, CommandName, IdRef, Result, Transport } from "../transport";
 import { pictureAddress, ticketAddress } from "./addresses";
 import { notInBrowser } from "./errors";
 import type { EventStream } from "./events";
@@ -37,12 +37,12 @@ const PAGE_COMMANDS: PageCommands = {
   delete_at_close: () => null,
   save_invite: ({ ticket }) => files.saveInvite(ticket),
   save_file: async ({ topic, file, name }) => {
-    await files.download(topic, [file], name);
+    await files.download(topic as IdRef, [file], name);
     // Only the browser knows whether it was saved, and says so.
     return false;
   },
   save_files: async ({ topic, files: ids }) => {
-    await files.download(topic, ids, null);
+    await files.download(topic as IdRef, ids, null);
     return false;
   },
   open_link: ({ address }) => {

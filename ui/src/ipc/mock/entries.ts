@@ -1,5 +1,6 @@
 // Invented entries: the ones of the pictures with their histories, and 100,000 generated ones that
 // are made when they are read. Writes are merged as Rust merges them.
+import { matches } from "../../domain/entries";
 import { comparedKeys, comparedWrites } from "../../domain/entry";
 import type { AuthorView, Condition, Entries, EntryForm, EntryQuery, EntryView } from "../bindings";
 import { AYA, DAISUKE, JONAS, LEA, MINATO, PRIYA, REN, SHIHO } from "./people";
@@ -145,16 +146,17 @@ export function writesTo(world: World, topic: string, key: string): EntryView[] 
 }
 
 export function page(world: World, query: EntryQuery): Entries {
-  const { topic, prefix, after, limit } = query;
+  const { topic, prefix, containing = "", after, limit } = query;
   const own = world.writes.get(topic) ?? [];
   const keys = new Set(own.map((write) => write.key));
   if (topic === "global") {
     const begin = after !== null && comparedKeys(after, prefix) > 0 ? after : prefix;
     for (let index = generatedFrom(begin); index < HUGE && keys.size <= limit + 1; index += 1) {
-      keys.add(generatedKey(index));
+      if (matches(generatedKey(index), containing)) keys.add(generatedKey(index));
     }
   }
   const wanted = [...keys]
+    .filter((key) => matches(key, containing))
     .filter((key) => key.startsWith(prefix) && (after === null || comparedKeys(key, after) > 0))
     .sort(comparedKeys);
   const entries: EntryView[] = [];

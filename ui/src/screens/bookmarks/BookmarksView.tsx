@@ -1,5 +1,5 @@
 // The posts that the user keeps, from all topics.
-import { useEffect, useMemo, useState, type KeyboardEvent } from "react";
+import { useEffect, useMemo, useState, type KeyboardEvent, type MouseEvent } from "react";
 import { BookmarkX } from "lucide-react";
 import { Button, IconButton } from "../../components/Button";
 import { isSelectedByKeys, moveFocus, shortcutKey } from "../../components/focus";
@@ -87,7 +87,13 @@ export function BookmarksView({ own }: { own: AuthorView }) {
                   {isNewDay ? (
                     <Divider>{t.bookmarks.keptOn(dayName(at, now, language))}</Divider>
                   ) : null}
-                  <div className="bookmark">
+                  <div
+                    className="bookmark"
+                    onClick={(event) => {
+                      if (item.post === null || !isJoined(item.topic_id)) return;
+                      if (isOnText(event)) showInContext(item.topic_id, item.post);
+                    }}
+                  >
                     {item.post === null ? (
                       <Missing item={item} />
                     ) : (
@@ -133,6 +139,14 @@ export function BookmarksView({ own }: { own: AuthorView }) {
       )}
     </section>
   );
+}
+
+/** Whether a click was meant for the post itself, and neither for a control nor to select words. */
+function isOnText({ target, currentTarget }: MouseEvent): boolean {
+  // React also reports the clicks in the post's menus, which stand elsewhere in the page.
+  if (!(target instanceof Element) || !currentTarget.contains(target)) return false;
+  const isControl = target.closest("a, button, input, video, [data-file], .post-edit") !== null;
+  return !isControl && window.getSelection()?.isCollapsed !== false;
 }
 
 /** The same function for all posts, so that none is drawn anew. */

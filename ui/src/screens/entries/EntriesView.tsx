@@ -114,7 +114,7 @@ export function EntriesView({ topic, own }: { topic: TopicView; own: AuthorView 
         </div>
         <Beginnings
           rows={rows}
-          prefix={list.prefix}
+          filter={list.filter}
           isComplete={!hasMore}
           onChoose={(beginning) => {
             store.setFilter(beginning);
@@ -165,10 +165,10 @@ export function EntriesView({ topic, own }: { topic: TopicView; own: AuthorView 
       {!isLoaded ? (
         <Placeholders isShown={error === null} />
       ) : rows.length === 0 && !hasMore ? (
-        <Nothing name={titleOf(topic)} prefix={list.prefix} onAdd={isReadOnly ? null : add} />
+        <Nothing name={titleOf(topic)} filter={list.filter} onAdd={isReadOnly ? null : add} />
       ) : (
         <EntryTable
-          key={`${id}\n${list.prefix}`}
+          key={`${id}\n${list.filter}`}
           topic={id}
           own={own.pubkey}
           rows={rows}
@@ -207,15 +207,15 @@ export function focusTable(): void {
 
 type BeginningsProps = {
   rows: readonly EntryRow[];
-  prefix: string;
+  filter: string;
   isComplete: boolean;
   onChoose: (beginning: string) => void;
 };
 
 /** The beginnings that most keys share. How many have one is only known of keys that were read. */
-function Beginnings({ rows, prefix, isComplete, onChoose }: BeginningsProps) {
+function Beginnings({ rows, filter, isComplete, onChoose }: BeginningsProps) {
   const t = useText();
-  const beginnings = useMemo(() => beginningsOf(rows, prefix, BEGINNINGS_MAX), [rows, prefix]);
+  const beginnings = useMemo(() => beginningsOf(rows, filter, BEGINNINGS_MAX), [rows, filter]);
   if (beginnings.length === 0) return null;
   return (
     <ul className="entries-beginnings">
@@ -243,16 +243,16 @@ function Beginnings({ rows, prefix, isComplete, onChoose }: BeginningsProps) {
   );
 }
 
-type NothingProps = { name: string; prefix: string; onAdd: (() => void) | null };
+type NothingProps = { name: string; filter: string; onAdd: (() => void) | null };
 
-function Nothing({ name, prefix, onAdd }: NothingProps) {
+function Nothing({ name, filter, onAdd }: NothingProps) {
   const t = useText();
-  const isFiltered = prefix !== "";
+  const isFiltered = filter !== "";
   return (
     <div className="empty">
       <h2 className="heading">
         {isFiltered
-          ? t.entries.nothingTitle(isolated(visibleKey(prefix)))
+          ? t.entries.nothingTitle(isolated(visibleKey(filter)))
           : t.entries.emptyTitle(isolated(name))}
       </h2>
       <p>{isFiltered ? t.entries.nothingText : t.entries.emptyText}</p>

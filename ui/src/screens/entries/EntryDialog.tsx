@@ -64,7 +64,7 @@ export function EntryDialog({ topic, entryKey, base, onClose }: EntryDialogProps
     else if (keyBytes > KEY_BYTES_MAX)
       setComplaint({ of: "key", text: words.keyTooLong(keyBytes) });
     else if (bytes > VALUE_BYTES_MAX)
-      setComplaint({ of: "value", text: words.valueTooLong(bytesSaid(bytes, words.bytes)) });
+      setComplaint({ of: "value", text: words.valueTooLong(bytes) });
     else if (isBinary && !isTouched) setComplaint({ of: "value", text: words.typeFirst });
     else if (before !== null && !isBinary && text === textBefore && ends === endsAtFirst) onClose();
     else {
@@ -187,7 +187,7 @@ export function EntryDialog({ topic, entryKey, base, onClose }: EntryDialogProps
               ? before.file === undefined
                 ? words.binaryReplaced(bytesSaid(bytesOf(before), words.bytes))
                 : t.files.entryReplaced(isolated(before.file.name))
-              : words.valueHelp(bytesSaid(bytes, words.bytes))}
+              : words.valueHelp(bytes)}
         </p>
         <label className="setting-label" htmlFor="entry-ends">
           {words.ends}

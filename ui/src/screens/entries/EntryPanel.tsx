@@ -1,5 +1,5 @@
 // One key: what it holds, why, and every write that is known of it. Says what lost and by what.
-import { useEffect, useRef, useState } from "react";
+import { useEffect, useLayoutEffect, useRef, useState, type RefObject } from "react";
 import { Copy, Pencil, Trash2, X } from "lucide-react";
 import { Avatar } from "../../components/Avatar";
 import { Button, IconButton } from "../../components/Button";
@@ -26,9 +26,6 @@ import { WriteLanes } from "./WriteLanes";
 
 type PanelProps = { topic: TopicView; entryKey: string; own: string };
 
-/** A key of this many characters does not fit into the head. */
-const LONG_KEY = 32;
-
 export function EntryPanel({ topic, entryKey, own }: PanelProps) {
   const t = useText();
   const { writes, hasMore, isLoading, error, wantsFocus } = useEntry();
@@ -39,6 +36,7 @@ export function EntryPanel({ topic, entryKey, own }: PanelProps) {
     head.current?.focus();
     useEntry.getState().focused();
   }, [wantsFocus]);
+  const isKeyCut = useIsCut(head, entryKey);
   const [current, ...lost] = writes;
   const isHolding = current !== undefined && holds(current);
   const close = () => {
@@ -102,7 +100,7 @@ export function EntryPanel({ topic, entryKey, own }: PanelProps) {
         ) : (
           <>
             <section>
-              {entryKey.length > LONG_KEY ? (
+              {isKeyCut ? (
                 <p className="entry-long-key selectable">
                   <bdi>{visibleKey(entryKey)}</bdi>
                 </p>
@@ -117,6 +115,25 @@ export function EntryPanel({ topic, entryKey, own }: PanelProps) {
       </div>
     </>
   );
+}
+
+/** Whether the heading has no room for all of the key. That depends on the screen, and on the script of the key. */
+function useIsCut(heading: RefObject<HTMLElement | null>, key: string): boolean {
+  const [isCut, setCut] = useState(false);
+  useLayoutEffect(() => {
+    const line = heading.current?.firstElementChild;
+    if (line == null) return;
+    const measure = () => {
+      setCut(line.scrollWidth > line.clientWidth);
+    };
+    measure();
+    const observer = new ResizeObserver(measure);
+    observer.observe(line);
+    return () => {
+      observer.disconnect();
+    };
+  }, [heading, key]);
+  return isCut;
 }
 
 type FactsProps = { write: EntryView; isOwn: boolean; topic: TopicView };

@@ -2,7 +2,7 @@
 // sentence above it and the list below, and hidden from readers.
 import { Name } from "../../components/Name";
 import type { WriteLanes as Lanes } from "../../domain/writes";
-import { clockWithSeconds, dayOf, shortDay } from "../../domain/time";
+import { clockWithMs, clockWithSeconds, dayOf, shortDay } from "../../domain/time";
 import { useLanguage } from "../../i18n";
 import type { Language } from "../../ipc/bindings";
 
@@ -14,11 +14,8 @@ const LEFT = 6;
 function labelOf(ms: number, others: readonly number[], language: Language): string {
   const isOneDay = others.every((other) => dayOf(other) === dayOf(ms));
   if (!isOneDay) return shortDay(ms, Date.now(), language);
-  const date = new Date(ms);
   const isClose = others.some((other) => other !== ms && Math.abs(other - ms) < 1000);
-  const rest = isClose ? `.${String(date.getMilliseconds()).padStart(3, "0")}` : "";
-  // "PM" may follow the seconds.
-  return clockWithSeconds(ms, language).replace(/\d(?=\D*$)/, (digit) => digit + rest);
+  return (isClose ? clockWithMs : clockWithSeconds)(ms, language);
 }
 
 export function WriteLanes({ lanes }: { lanes: Lanes }) {

@@ -163,7 +163,7 @@ describe("the table of entries", () => {
     const { user } = await openEntries();
     await user.click(screen.getByRole("button", { name: "parts/ 2 keys" }));
     await screen.findByText("2 keys");
-    expect(screen.getByRole("textbox", { name: "Key begins with" })).toHaveValue("parts/");
+    expect(screen.getByRole("textbox", { name: "Find a key" })).toHaveValue("parts/");
     await user.click(screen.getByRole("button", { name: "Show all keys" }));
     await screen.findByText(/^14 keys/);
   });
@@ -187,8 +187,8 @@ describe("the table of entries", () => {
     await user.click(screen.getByRole("button", { name: "Write the first value" }));
     expect(dialog().getByRole("textbox", { name: "Key" })).toHaveFocus();
     await user.keyboard("{Escape}");
-    await user.type(screen.getByRole("textbox", { name: "Key begins with" }), "zz");
-    expect(await screen.findByText(/^No key begins with/)).toBeVisible();
+    await user.type(screen.getByRole("textbox", { name: "Find a key" }), "zz");
+    expect(await screen.findByText(/^No key contains/)).toBeVisible();
   });
 });
 
@@ -330,7 +330,7 @@ describe("writing", () => {
       target: { value: "あ".repeat(21_846) },
     });
     await app.user.click(screen.getByRole("button", { name: "Write" }));
-    expect(dialog().getByRole("alert")).toHaveTextContent("65.5 kB of at most 64 kB");
+    expect(dialog().getByRole("alert")).toHaveTextContent("65,538 of at most 65,536 bytes");
     expect(sent(app)).toEqual([]);
   });
 

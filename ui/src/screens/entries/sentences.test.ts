@@ -1,8 +1,9 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { textOf } from "../../i18n";
 import { written } from "../../ipc/mock/entries";
 import { AYA, JONAS, MINATO } from "../../ipc/mock/people";
 import type { EntryView } from "../../ipc/bindings";
+import { setRegion } from "../../domain/time";
 import { lanesOfWrites } from "../../domain/writes";
 import { clockSaid, fateOf, moment, whyOf } from "./sentences";
 
@@ -104,9 +105,13 @@ describe("times", () => {
     expect(moment(AT, "en", AT)).toBe("09:31");
     expect(moment(AT, "ja", AT + 86_400_000)).toBe("5月14日 9:31");
     expect(clockSaid({ ms: AT, counter: 2 }, "en", AT)).toBe("09:31:07.412 +2");
-    expect(clockSaid({ ms: AT, counter: 0 }, "en", AT + 86_400_000)).toBe(
-      "14 May, 09:31:07.412 +0",
-    );
+    expect(clockSaid({ ms: AT, counter: 0 }, "en", AT + 86_400_000)).toBe("14 May, 09:31:07.412");
+  });
+
+  it("keep the seconds before AM or PM", () => {
+    setRegion("en-US");
+    onTestFinished(() => setRegion("en-GB"));
+    expect(clockSaid({ ms: AT, counter: 0 }, "en", AT)).toMatch(/^9:31:07\.412\sAM$/);
   });
 });
 

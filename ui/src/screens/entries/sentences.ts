@@ -2,7 +2,7 @@
 // the writes alone.
 import { differenceOf } from "../../domain/entry";
 import { isolated, nameOf } from "../../domain/names";
-import { clock, dayOf, fullTime, shortDay } from "../../domain/time";
+import { clock, clockWithMs, dayOf, fullTime, shortDay } from "../../domain/time";
 import type { Text } from "../../i18n";
 import type { Person } from "../../i18n/en";
 import type { AuthorView, EntryView, Language } from "../../ipc/bindings";
@@ -95,8 +95,10 @@ export function fateOf(
 }
 
 /** "09:31" today, otherwise "14 May, 09:31". */
-export function moment(at: number, language: Language, now = Date.now()): string {
-  const time = clock(at, language);
+export const moment = (at: number, language: Language, now = Date.now()): string =>
+  withDay(clock(at, language), at, language, now);
+
+function withDay(time: string, at: number, language: Language, now: number): string {
   if (dayOf(at) === dayOf(now)) return time;
   return `${shortDay(at, now, language)}${language === "ja" ? " " : ", "}${time}`;
 }
@@ -106,16 +108,14 @@ export function brief(at: number, language: Language, now = Date.now()): string 
   return dayOf(at) === dayOf(now) ? clock(at, language) : shortDay(at, now, language);
 }
 
-/** "09:31:07.412 +2", or "12 May, 18:20:30.500 +0": a clock by its local time and its counter. */
+/** "09:31:07.412 +2", or "12 May, 18:20:30.500": a clock by its local time, and its counter if it has counted. */
 export function clockSaid(
   { ms, counter }: EntryView["clock"],
   language: Language,
   now = Date.now(),
 ): string {
-  const date = new Date(ms);
-  const seconds = String(date.getSeconds()).padStart(2, "0");
-  const rest = String(date.getMilliseconds()).padStart(3, "0");
-  return `${moment(ms, language, now)}:${seconds}.${rest} +${String(counter)}`;
+  const time = withDay(clockWithMs(ms, language), ms, language, now);
+  return counter === 0 ? time : `${time} +${String(counter)}`;
 }
 
 /** The same in full, for a tooltip. */

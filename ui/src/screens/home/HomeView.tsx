@@ -9,7 +9,7 @@ import { ReadFailed } from "../../components/Notice";
 import { Divider } from "../../components/post/Divider";
 import { Post } from "../../components/post/Post";
 import { TopicIcon } from "../../components/signs/TopicIcon";
-import { groupOf } from "../../domain/groups";
+import { isNotLetIn } from "../../domain/groups";
 import { isolated, titleOf } from "../../domain/names";
 import { isGone, writtenAt } from "../../domain/post";
 import { clock, dayName, dayOf } from "../../domain/time";
@@ -66,9 +66,7 @@ export function HomeView({ own }: { own: AuthorView }) {
 
   const shownTopics = topics.filter(
     (topic) =>
-      isInHome(topic, muted) &&
-      groupOf(topic) !== "invites" &&
-      (kind === "all" || topic.visibility === kind),
+      isInHome(topic, muted) && !isNotLetIn(topic) && (kind === "all" || topic.visibility === kind),
   );
   const ids = shownTopics.map((topic) => topic.id).join("\n");
   const { posts, hasMore } = useMemo(() => {

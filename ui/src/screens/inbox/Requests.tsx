@@ -5,7 +5,7 @@ import { Avatar } from "../../components/Avatar";
 import { Button } from "../../components/Button";
 import { Name } from "../../components/Name";
 import { AuthorKey } from "../../components/post/AuthorKey";
-import { isolated, nameOf } from "../../domain/names";
+import { givenName, isolated, nameOf } from "../../domain/names";
 import { clock } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import type { RequestView } from "../../ipc/bindings";
@@ -66,7 +66,10 @@ function Request({ request }: { request: RequestView }) {
         ? [t.inbox.asksToTalk, t.inbox.bothIn(isolated(topic)), t.inbox.accept]
         : [
             t.inbox.invitesYou,
-            t.inbox.toTopic(isolated(invited_to), isThroughTalk ? null : isolated(topic)),
+            t.inbox.toTopic(
+              givenName(request.invited_to_title) ?? isolated(invited_to),
+              isThroughTalk ? null : isolated(topic),
+            ),
             t.inbox.join,
           ];
   const hides = anew_words !== null ? "one" : invited_to === null ? "all" : "invites";

@@ -116,7 +116,7 @@ it("shows each server's state as text, and its path only on request", async () =
   await dialog.findByText("blocked: <b>pay</b> at https://two.example");
   const text = () => screen.getByRole("dialog").innerHTML;
   expect(screen.getByRole("dialog")).toHaveTextContent(
-    /Waiting for Ken to say yes.*2\supdates wait/,
+    /Ken is not using this mailbox.*2\supdates wait/,
   );
   expect(text()).not.toContain("k7Qx2");
   await press("Show the address");

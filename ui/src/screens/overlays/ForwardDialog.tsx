@@ -1,4 +1,4 @@
-// Sends the user's own copy of a post, or of one of its files. The node says what needs asking first.
+// Sends the user's own copy of a message, or of one of its files. The node says what needs asking first.
 import { useEffect, useEffectEvent, useState, type ReactNode } from "react";
 import { Check } from "lucide-react";
 import { Button } from "../../components/Button";
@@ -11,6 +11,7 @@ import { SendAnyway } from "../../components/SendAnyway";
 import { TargetTimer } from "../../components/TimerLine";
 import { NotesPicture, TopicPicture } from "../../components/TopicPicture";
 import { useAsking } from "../../components/useAsking";
+import { filesOf } from "../../domain/files";
 import { folded } from "../../domain/folded";
 import { isMember } from "../../domain/groups";
 import { isNotes, isolated, nameOf, titleOf } from "../../domain/names";
@@ -24,6 +25,7 @@ import { knownPeople, useContacts, useHasNamesake } from "../../stores/people/co
 import { mayTalkTo, requestTalk } from "../../stores/private/requests";
 import { isTouch } from "../../stores/app/device";
 import { availabilityOf, fetchFile, useFiles } from "../../stores/files/files";
+import { partsOf } from "../../stores/posts/parts";
 import { enqueue } from "../../stores/writing/outbox";
 import { useToasts, whileIn } from "../../stores/app/toasts";
 import { useTopicName, useTopics } from "../../stores/topics/topics";
@@ -72,7 +74,13 @@ export function ForwardDialog({ topic, post, file, onClose }: ForwardProps) {
   const intoTopic = useTopics(({ topics }) =>
     into === null ? undefined : findTopic(topics, into),
   );
-  const files = filesToCopy(post, file);
+  const [parts] = useState(() => (file === null ? partsOf(topic, post) : [post]));
+  /** How many of the parts have gone to `into`. A question or a failure may come between two of them. */
+  const [sentCount, setSentCount] = useState(0);
+  const files = parts.flatMap((part) => filesToCopy(part, file));
+  const isHere = (one: FileView) => availabilityOf(topic, one).state === "here";
+  const fetchAll = async () =>
+    (await Promise.all(files.map(({ id }) => fetchFile(topic, id)))).every(Boolean);
   const send = (given: Consent, timerMs: number) =>
     ask(async () => {
       if (into === null) return null;
@@ -80,15 +88,21 @@ export function ForwardDialog({ topic, post, file, onClose }: ForwardProps) {
       setShownTimerMs(timerMs);
       const target = await topicOf(into);
       if (target === null) return null;
+      // The node checks one part at a time, and would send the first although the files of the second are missing.
+      if (parts.length > 1 && !files.every(isHere)) {
+        if (await fetchAll()) setStep("fetching");
+        return null;
+      }
       try {
         const choice = { file: file?.id ?? null, ...given, timer_ms: timerMs };
-        await enqueue(() => ipc.forward(topic, post.event.id, target, choice), target);
+        for (const { event } of parts.slice(sentCount)) {
+          await enqueue(() => ipc.forward(topic, event.id, target, choice), target);
+          setSentCount((count) => count + 1);
+        }
       } catch (thrown) {
         const failed = ipc.errorOf(thrown);
         const fetches = failed.code === "file_not_here" && step !== "fetching";
-        const isComing =
-          fetches &&
-          (await Promise.all(files.map(({ id }) => fetchFile(topic, id)))).every(Boolean);
+        const isComing = fetches && (await fetchAll());
         const next = isComing ? "fetching" : QUESTIONS[failed.problem.kind];
         setStep(next ?? "choosing");
         return next === undefined ? failed : null;
@@ -98,7 +112,7 @@ export function ForwardDialog({ topic, post, file, onClose }: ForwardProps) {
       sayForwarded(target, isolated(intoName));
       return null;
     });
-  const areHere = useFiles(() => files.every((one) => availabilityOf(topic, one).state === "here"));
+  const areHere = useFiles(() => files.every(isHere));
   const sendFetched = useEffectEvent(() => void send(consent, shownTimerMs));
   const isReady = step === "fetching" && areHere && !isBusy;
   useEffect(() => {
@@ -145,10 +159,20 @@ export function ForwardDialog({ topic, post, file, onClose }: ForwardProps) {
         <Targets
           chosen={into}
           onChoose={(target) => {
+            if (into !== null && keyOf(into) === keyOf(target)) return;
             setInto(target);
+            setSentCount(0);
             setConsent({ to_public: false, with_location: false });
           }}
         />
+      )}
+      {sentCount === 0 || isBusy ? null : (
+        <Notice kind="warn">
+          {f.partly(
+            parts.slice(0, sentCount).flatMap(filesOf).length,
+            parts.flatMap(filesOf).length,
+          )}
+        </Notice>
       )}
       {error === null ? null : (
         <ErrorNotice

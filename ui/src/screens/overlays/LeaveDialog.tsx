@@ -3,6 +3,7 @@ import { useState } from "react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { ErrorNotice, Notice } from "../../components/Notice";
+import { OnComputer } from "../../components/OnComputer";
 import { Tick } from "../../components/Tick";
 import { useRead } from "../../components/useRead";
 import { isMember } from "../../domain/groups";
@@ -60,10 +61,12 @@ export function LeaveDialog({ topic, onClose }: { topic: TopicView; onClose: () 
       <p className="dialog-text">
         {!isPrivate ? t.leaveText : isMember(topic) ? p.text : p.onlyHere}
       </p>
-      {isPrivate ? null : (
+      {isPrivate ? null : ipc.can("topic.erase") ? (
         <Tick isOn={erases} onChange={setErases}>
           {t.leaveErase}
         </Tick>
+      ) : (
+        <OnComputer command={`topic erase id:${id}`}>{t.private.erase.afterLeaving}</OnComputer>
       )}
       {erases ? <FilesAtStake topic={id} /> : null}
       <WaitingRequests topic={id} />

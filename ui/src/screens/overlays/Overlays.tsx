@@ -31,6 +31,7 @@ import { ThroughPublicDialog } from "../private/ThroughPublicDialog";
 import { ClosingDialog } from "../settings/ClosingDialog";
 import { RemoveDeviceDialog, RenameDeviceDialog } from "../settings/DeviceDialogs";
 import { EraseProfileDialog, PairAgainDialog } from "../settings/ThisDevice";
+import { DiscardDialog } from "./DiscardDialog";
 import { ExportDialog } from "./ExportDialog";
 import { ForwardDialog } from "./ForwardDialog";
 import { JoinDialog } from "./JoinDialog";
@@ -52,6 +53,8 @@ export function Overlays() {
   switch (overlay?.kind) {
     case undefined:
       return null;
+    case "discard":
+      return <DiscardDialog leave={overlay.leave} onClose={close} />;
     case "pencil":
       return <PencilDialog onClose={close} />;
     case "first-message":

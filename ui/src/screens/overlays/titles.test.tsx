@@ -8,7 +8,7 @@ import { KEN } from "../../ipc/mock/people";
 import { useView } from "../../stores/app/view";
 import { openByName } from "../../stores/topics/joining";
 import { useTopics } from "../../stores/topics/topics";
-import { answerWith, argsOf, changeTopic, openFamily } from "../../testing/app";
+import { argsOf, changeTopic, openFamily } from "../../testing/app";
 import { useInviteMessage } from "../private/inviteMessage";
 
 const titled = (text: string) => ({ title: text, shared_title: { text, by: KEN, revision: text } });
@@ -39,13 +39,11 @@ it("asks before a name that may be mistyped joins a public topic", async () => {
   await waitFor(() => expect(argsOf(mock, "topic.join")).toHaveLength(1));
 });
 
-it("names the topic in an invite's message as the check of the invite does", async () => {
-  const { mock } = await openFamily();
-  const claims = { topic: "famly", spelling: "Famly", once: true, expires_at: null, words: "" };
-  answerWith(mock, { "ticket.preview": () => ({ ...claims, inviter: KEN }) });
+it("names the topic in an invite's message by its title, and not by the user's own name", async () => {
+  await openFamily();
   const topic = { ...(useTopics.getState().topics[0] as TopicView), ...titled("The Satos") };
-  const { result } = renderHook(() => useInviteMessage(topic, "kukuri1abc"));
-  await waitFor(() => expect(result.current).toContain("invites you to “Famly”"));
+  const { result } = renderHook(() => useInviteMessage({ ...topic, title: "Mine" }, "kukuri1abc"));
+  await waitFor(() => expect(result.current).toContain("invites you to “The Satos”"));
 });
 
 it("says who has changed the title, until the user dismisses that change", async () => {

@@ -139,7 +139,7 @@ function Member({ topic, member, isOwn, ownRole }: MemberProps) {
         <ContextMenu
           at={menuAt}
           label={t.private.actionsFor(isolated(nameOf(author)))}
-          items={itemsOf(topic.id, member, isOwn, ownRole, t)}
+          items={itemsOf(topic, member, isOwn, ownRole, t)}
           onClose={() => {
             setMenuAt(null);
           }}
@@ -150,13 +150,14 @@ function Member({ topic, member, isOwn, ownRole }: MemberProps) {
 }
 
 function itemsOf(
-  topic: string,
+  view: TopicView,
   member: MemberView,
   isOwn: boolean,
   ownRole: Role,
   t: Text,
 ): MenuItem[] {
   const { setOverlay } = useView.getState();
+  const topic = view.id;
   const { author, role } = member;
   const name = isolated(nameOf(author));
   if (isOwn) {
@@ -188,7 +189,8 @@ function itemsOf(
       setOverlay({ kind: "rename-person", author });
     },
   };
-  const common = [about, talk, rename];
+  // A topic that the user is out of carries no request. The person's card knows whether another one does.
+  const common = isMember(view) ? [about, talk, rename] : [about, rename];
   if (ownRole === "member") return common;
   const open = (kind: "admin" | "remove") => () => {
     setOverlay({ kind, topic, pubkey: author.pubkey });

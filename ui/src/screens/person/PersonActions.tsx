@@ -28,13 +28,15 @@ export function PersonActions({ person }: { person: PersonView }) {
           </button>
         ) : null}
       </span>
-      <Button
-        icon={<MessageCircle {...ICON} />}
-        aria-label={t.inbox.talkTo(isolated(nameOf(author)))}
-        onClick={() => void talkTo(author)}
-      >
-        {t.inbox.talk}
-      </Button>
+      {person.is_unreachable === true ? null : (
+        <Button
+          icon={<MessageCircle {...ICON} />}
+          aria-label={t.inbox.talkTo(isolated(nameOf(author)))}
+          onClick={() => void talkTo(author)}
+        >
+          {t.inbox.talk}
+        </Button>
+      )}
       <Button
         icon={isMuted ? <Volume2 {...ICON} /> : <VolumeX {...ICON} />}
         onClick={() => void mute()}

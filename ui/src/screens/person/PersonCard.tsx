@@ -74,6 +74,9 @@ export function PersonCard({ author, onClose }: PersonCardProps) {
               </li>
             ))}
           </ul>
+          {person.is_unreachable === true ? (
+            <p className="help">{t.inbox.unreachable(isolated(nameOf(shown)))}</p>
+          ) : null}
         </section>
       )}
       <Details>

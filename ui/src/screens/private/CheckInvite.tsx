@@ -10,7 +10,7 @@ import { Tick } from "../../components/Tick";
 import { useAsking } from "../../components/useAsking";
 import { useRead } from "../../components/useRead";
 import { inviterInMessage } from "../../domain/invite-link";
-import { isolated, nameOf, shortNpub } from "../../domain/names";
+import { cleanName, isolated, nameOf, shortNpub } from "../../domain/names";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
@@ -56,7 +56,7 @@ function Question({ ticket, claims, old, onClose }: CheckProps & { old: TopicId 
   const [isCompared, setCompared] = useState(false);
   const { isBusy, error, ask } = useAsking({ keepsError: true });
   const { inviter, topic } = claims;
-  const title = claims.spelling ?? topic;
+  const title = cleanName(claims.title ?? "") || (claims.spelling ?? topic);
   const name = inviter.name ?? inviterInMessage(ticket);
   const by = name === null ? null : isolated(nameOf({ ...inviter, name }));
   const oldName = isolated(useTopicName(old));

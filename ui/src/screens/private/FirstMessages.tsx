@@ -24,8 +24,19 @@ type FirstMessagesProps = {
 };
 
 export function FirstMessages({ topic, messages, onChanged }: FirstMessagesProps) {
-  const t = useText();
   useMarkSeen(topic);
+  return <MessageList topic={topic.id} messages={messages} onChanged={onChanged} />;
+}
+
+type MessageListProps = {
+  topic: string;
+  messages: readonly FirstLine[] | undefined;
+  onChanged?: (() => void) | undefined;
+};
+
+/** The bubbles alone. Whoever shows them calls `useMarkSeen`. */
+export function MessageList({ topic, messages = [], onChanged }: MessageListProps) {
+  const t = useText();
   if (messages.length === 0) return null;
   return (
     <div className="first-messages">
@@ -35,7 +46,7 @@ export function FirstMessages({ topic, messages, onChanged }: FirstMessagesProps
             key={`${message.author.pubkey} ${message.at}`}
             message={message}
             onChange={async (id, text) => {
-              const isChanged = await changeFirstMessage(topic.id, id, text);
+              const isChanged = await changeFirstMessage(topic, id, text);
               onChanged?.();
               return isChanged;
             }}
@@ -60,7 +71,7 @@ export function EarlierFirstMessages({ topic }: { topic: TopicView }) {
 }
 
 /** Tells the node that the messages were seen, while somebody is at the screen and nothing covers them. */
-function useMarkSeen(topic: TopicView): void {
+export function useMarkSeen(topic: TopicView): void {
   const isAttending = useAttention((store) => store.isAttending);
   const isCovered = useView((view) => view.isPanelOpen || view.isInboxOpen);
   const isPhone = useIsPhone();

@@ -1,5 +1,4 @@
 // Invites people whom the user knows, with one click each. They find a request in their inbox.
-import { useState } from "react";
 import { Check } from "lucide-react";
 import { Button } from "../../components/Button";
 import { Face } from "../../components/Face";
@@ -50,7 +49,8 @@ function Known({ topic, contact, onNoSafeTopic }: InviteKnownProps & { contact: 
   const { author } = contact;
   const name = isolated(nameOf(author));
   const { isBusy, error, ask } = useAsking();
-  const [isInvited, setInvited] = useState(false);
+  const invites = useRosterOf(topic)?.invites ?? [];
+  const isInvited = invites.some(({ to }) => to?.pubkey === author.pubkey);
   const invite = async () => {
     try {
       await ipc.invitePerson(topic, author.pubkey);
@@ -59,8 +59,7 @@ function Known({ topic, contact, onNoSafeTopic }: InviteKnownProps & { contact: 
       onNoSafeTopic(name);
       return;
     }
-    setInvited(true);
-    useRoster.getState().refresh();
+    await useRoster.getState().load(topic);
     useUnheard.getState().refresh();
   };
   return (

@@ -81,7 +81,7 @@ function OneInvite({ invite, onShow, onRevoke }: OneInviteProps) {
   const at = (time: string) => moment(Date.parse(time), Date.now(), language);
   const until = invite.expires_at === null || invite.is_closed ? null : at(invite.expires_at);
   const whom = p.open.whom(invite.once, until);
-  const label = givenName(invite.label);
+  const label = invite.to === undefined ? givenName(invite.label) : p.open.to(called(invite.to, t));
   const guests = invite.used_by.map((guest) => called(guest, t));
   return (
     <li className="invite-row">
@@ -97,6 +97,9 @@ function OneInvite({ invite, onShow, onRevoke }: OneInviteProps) {
         <p className="person-how">
           {invite.is_closed ? [at(invite.at).date, whom].join(t.between) : whom}
         </p>
+        {invite.words === undefined ? null : (
+          <p className="person-how">{p.open.words(invite.words)}</p>
+        )}
         {guests.length === 0 && !invite.is_closed ? null : (
           <p className="person-how">
             <Told text={guests.length === 0 ? p.open.neverUsed : p.open.usedBy(guests)} />

@@ -1,5 +1,7 @@
 // In place of the composer, in a private topic that this device is not in: why, and what can be done.
 import { Button } from "../../components/Button";
+import { Details } from "../../components/Details";
+import { OnComputer } from "../../components/OnComputer";
 import { useRead } from "../../components/useRead";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
@@ -14,9 +16,7 @@ export function NotIn({ topic }: { topic: TopicView }) {
   const isLeft = useLeftTopic(id) !== undefined;
   const access = useRosterOf(id)?.access;
   // After a failure there is only no button to return.
-  const { value: isOwner } = useRead(ipc.can("topic.return") ? hasOwnerKey : null, [id], {
-    after: [isLeft],
-  });
+  const { value: isOwner } = useRead(hasOwnerKey, [id], { after: [isLeft] });
   // Only the roster tells a removed device from a removed person.
   const isKnown = access === null || access === "out";
   const sentence = isLeft
@@ -32,18 +32,25 @@ export function NotIn({ topic }: { topic: TopicView }) {
   return (
     <div className="timeline-over" data-arrows="4">
       <p>{sentence}</p>
-      <div className="device-buttons">
-        {isOwner === true ? (
-          <Button size="small" onClick={open("return")}>
-            {p.return.do}
-          </Button>
-        ) : null}
-        {ipc.can("topic.erase") ? (
+      {ipc.can("topic.erase") ? (
+        <div className="device-buttons">
+          {isOwner === true ? (
+            <Button size="small" onClick={open("return")}>
+              {p.return.do}
+            </Button>
+          ) : null}
           <Button size="small" onClick={open("erase")}>
             {p.erase.open}
           </Button>
-        ) : null}
-      </div>
+        </div>
+      ) : (
+        <Details label={isOwner === true ? p.erase.howOrReturn : p.erase.how}>
+          <OnComputer command={`topic erase id:${id}`}>{p.erase.onComputer}</OnComputer>
+          {isOwner === true ? (
+            <OnComputer command={`topic owner id:${id} --return`}>{p.return.onComputer}</OnComputer>
+          ) : null}
+        </Details>
+      )}
     </div>
   );
 }

@@ -1,24 +1,44 @@
-// Above the posts of a talk: that it is over or needs a meeting, or its safety words, folded, while the other
-// has not come. Then why own posts wait, and the lines whose posts have not arrived.
+// Above the posts of a talk: that it needs a meeting, or its safety words, folded, while the other
+// has not come. Then why own posts wait. In place of the composer: that it has ended.
 import { Button } from "../../components/Button";
 import { Notice } from "../../components/Notice";
-import { firstMessagesOf } from "../../domain/first-messages";
+import { useRead } from "../../components/useRead";
+import { hasEnded } from "../../domain/groups";
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
-import type { TalkView, TopicView } from "../../ipc/bindings";
+import * as ipc from "../../ipc";
+import type { TalkView } from "../../ipc/bindings";
+import { JOINS, MEMBERS } from "../../stores/app/queries";
 import { asksToRestart, restartTalk, useRequests } from "../../stores/private/requests";
-import { FirstMessages } from "./FirstMessages";
 import { HoldNotice } from "./HoldNotice";
 import { SafetyWords } from "./SafetyWords";
 
-export function TalkNotice({ topic, talk }: { topic: TopicView; talk: TalkView }) {
+export function TalkNotice({ talk }: { talk: TalkView }) {
   return (
     <>
-      <TalkStanding talk={talk} />
+      {hasEnded(talk) ? null : <TalkStanding talk={talk} />}
       <RestartNotice talk={talk} />
       <HoldNotice talk={talk} />
-      <FirstMessages topic={topic} messages={firstMessagesOf(topic)} />
     </>
+  );
+}
+
+export function TalkEnded({ talk }: { talk: TalkView }) {
+  const p = useText().inbox;
+  const { value: person } = useRead(ipc.person, [talk.with.pubkey], { on: [...MEMBERS, ...JOINS] });
+  return (
+    <div className="timeline-over" data-arrows="4">
+      <p>{p.talkIsOver}</p>
+      {person?.is_unreachable === true ? (
+        <p>{p.unreachable(isolated(nameOf(talk.with)))}</p>
+      ) : (
+        <div className="device-buttons">
+          <Button size="small" onClick={() => void restartTalk(talk.with)}>
+            {p.newTalk}
+          </Button>
+        </div>
+      )}
+    </div>
   );
 }
 

@@ -1,7 +1,7 @@
 // The message that hands an invite over in another app: who invites to what, what to do, and the invite.
 import { useRead } from "../../components/useRead";
 import { inviteLink } from "../../domain/invite-link";
-import { isolated, nameToCopy } from "../../domain/names";
+import { cleanName, isolated, nameToCopy } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { TopicView } from "../../ipc/bindings";
@@ -19,12 +19,9 @@ export function useInviteMessage(topic: TopicView, invite: string): string {
   const ofSession = useLink((link) => link.appUrl);
   // After a failure the message has the bare invite, which works too.
   const appUrl = useRead(readAppUrl, []).value ?? ofSession;
-  // The message must name the topic as the check of the invite will. Behind a title, only the invite has that name.
-  const hasTitle = topic.shared_title !== undefined;
-  const claims = useRead(hasTitle ? ipc.readInvite : null, [invite]).value;
-  const topicName = hasTitle ? (claims?.spelling ?? claims?.topic) : nameToCopy(topic);
+  // The message names the topic as the check of the invite will, and so never by the user's own name for it.
+  const topicName = cleanName(topic.shared_title?.text ?? "") || nameToCopy(topic);
   const code = appUrl === null ? invite : inviteLink(appUrl, invite);
-  if (topicName === undefined) return code;
   const who = p.invites(name === null ? null : isolated(name), isolated(topicName));
   const words = `${who}\n${appUrl === null ? p.paste : p.open}`.replace(LAYOUT_MARKS, "");
   return `${words}\n\n${code}`;

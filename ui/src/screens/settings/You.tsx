@@ -18,7 +18,7 @@ import { forgetFilesOf } from "../../stores/files/files";
 import { usePhotos } from "../../stores/people/photos";
 import { useToasts } from "../../stores/app/toasts";
 import { PhotoButtons } from "../files/PhotoButtons";
-import { Group } from "./fields";
+import { Group, useUnsaved } from "./fields";
 import { readAllAgain } from "../../stores/app/news";
 import { useEdited } from "../../components/useEdited";
 
@@ -38,6 +38,7 @@ export function You({ own }: { own: AuthorView }) {
   });
   const name = useEdited((stored?.author ?? own).name ?? "");
   const about = useEdited(stored?.about ?? "");
+  useUnsaved(name.isChanged || about.isChanged);
   const [notSaved, setError] = useState<AppError | null>(null);
   /** Characters that still fit, as Rust counts them. */
   const left = ABOUT_MAX - [...about.value.trim()].length;

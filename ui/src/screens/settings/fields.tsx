@@ -1,9 +1,15 @@
 // The parts that settings are made of: a group, a switch, a choice, a list of lines.
-import { useId, useState, type ReactNode } from "react";
+import { useEffect, useId, useState, type ReactNode } from "react";
 import { Button } from "../../components/Button";
 import { Notice } from "../../components/Notice";
 import { useText } from "../../i18n";
 import { useSettings } from "../../stores/app/settings";
+import { holdSettings } from "../../stores/app/unsaved";
+
+/** For a form that has a button to save: while `isUnsaved`, leaving it asks first. */
+export function useUnsaved(isUnsaved: boolean): void {
+  useEffect(() => (isUnsaved ? holdSettings() : undefined), [isUnsaved]);
+}
 
 export function Group({ title, children }: { title: string; children: ReactNode }) {
   return (
@@ -128,6 +134,7 @@ export function Lines({ label, help, lines, configKey, onSave }: LinesProps) {
   const kept = lines.join("\n");
   const [draft, setDraft] = useState<string | null>(null);
   const isChanged = draft !== null && draft !== kept;
+  useUnsaved(isChanged);
   return (
     <div className="setting">
       <label htmlFor={id} className="setting-label">

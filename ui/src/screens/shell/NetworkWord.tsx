@@ -1,6 +1,6 @@
 // The one word under the user's name: whether this device is connected. It opens Connection.
 import { Path } from "../../components/signs/Path";
-import { groupOf } from "../../domain/groups";
+import { isNotLetIn } from "../../domain/groups";
 import { useText } from "../../i18n";
 import { useMembers } from "../../stores/people/members";
 import { useTopics } from "../../stores/topics/topics";
@@ -17,7 +17,7 @@ export function NetworkWord() {
   const shown = useView((store) => store.topic);
   // A topic that was left, and an invite that waits, have no Connection.
   const topic = useTopics(({ topics }) => {
-    const joined = topics.filter((one) => groupOf(one) !== "invites");
+    const joined = topics.filter((one) => !isNotLetIn(one));
     return (joined.find(({ id }) => id === shown) ?? joined[0])?.id;
   });
   const asOf = useAsOf();

@@ -4,7 +4,7 @@ import { Button } from "../../components/Button";
 import { focusComposer } from "../../components/focus";
 import { Toasts } from "../../components/Toasts";
 import { isAnsweredEarly } from "../../domain/first-messages";
-import { groupOf } from "../../domain/groups";
+import { isNotLetIn } from "../../domain/groups";
 import { useText } from "../../i18n";
 import type { StatusView, TopicView } from "../../ipc/bindings";
 import { useApp } from "../../stores/app/app";
@@ -118,8 +118,7 @@ export function Shell({ status }: { status: StatusView }) {
   const entryKey = useEntry((entry) => (entry.topic === id ? entry.key : null));
   // A topic that was left has a panel only for an entry.
   const isThere =
-    topic !== undefined &&
-    (isJoined ? groupOf(topic) !== "invites" : tab === "entries" && entryKey !== null);
+    topic !== undefined && (isJoined ? !isNotLetIn(topic) : tab === "entries" && entryKey !== null);
   const hasPanel = isInboxOpen || (screen === "topic" && isThere && isPanelOpen && !isThreadOpen);
   const isEntry = hasPanel && !isInboxOpen && tab === "entries" && entryKey !== null;
   const hasWidePanel = isEntry || isInboxOpen;
@@ -220,7 +219,7 @@ function TopicScreen({ topic, isJoined, tab, isWide, own }: TopicScreenProps) {
     />
   );
   if (!isJoined) return <LeftTopic key={topic.id} topic={topic} own={own} timeline={timeline} />;
-  if (groupOf(topic) === "invites") {
+  if (isNotLetIn(topic)) {
     return (
       <div className="topic">
         <TopicHeader topic={topic} />

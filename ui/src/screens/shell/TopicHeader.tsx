@@ -14,7 +14,7 @@ import { IconButton } from "../../components/Button";
 import { Menu } from "../../components/Menu";
 import { NameKey } from "../../components/Name";
 import { TopicPicture } from "../../components/TopicPicture";
-import { groupOf } from "../../domain/groups";
+import { groupOf, isNotLetIn } from "../../domain/groups";
 import { titleOf } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import { isBrowser } from "../../ipc";
@@ -32,6 +32,9 @@ import { WhoIsOnline } from "./Whereabouts";
 
 const TOOL = { size: 18, strokeWidth: 1.75 } as const;
 
+const kindOf = ({ talk }: TopicView, t: Text) =>
+  talk === undefined ? t.private.title : t.inbox.directMessage;
+
 export function TopicHeader({ topic }: { topic: TopicView }) {
   const t = useText();
   const tab = useView((store) => store.tab);
@@ -46,11 +49,11 @@ export function TopicHeader({ topic }: { topic: TopicView }) {
     if (view.isThreadOpen) view.setThread(false);
     view.setPanel(!isPanelOpen);
   };
-  if (groupOf(topic) === "invites") {
+  if (isNotLetIn(topic)) {
     return (
       <header className="head head-topic" data-arrows="1">
         <ListButton />
-        <Title topic={topic} remark={t.private.title} />
+        <Title topic={topic} remark={kindOf(topic, t)} />
         <More topic={topic} />
       </header>
     );
@@ -86,7 +89,7 @@ export function LeftHeader({ topic, onGallery }: { topic: TopicView; onGallery: 
     <header className="head head-topic" data-arrows="1">
       <ListButton />
       {isAtEntries ? <BackToPosts /> : null}
-      <Title topic={topic} remark={isAtEntries ? t.entriesTab : t.private.title} />
+      <Title topic={topic} remark={isAtEntries ? t.entriesTab : kindOf(topic, t)} />
       <IconButton label={t.files.title} onClick={onGallery}>
         <Images {...TOOL} />
       </IconButton>

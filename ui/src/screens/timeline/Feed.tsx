@@ -17,6 +17,7 @@ import type { Look } from "../../components/post/Post";
 import { scrollBy } from "../../components/scroll";
 import { placed, type Around, type Change } from "../../domain/changes";
 import { showsMark } from "../../domain/delivery";
+import { placedAmong } from "../../domain/first-messages";
 import { isEarlier } from "../../domain/moves";
 import { isolated } from "../../domain/names";
 import { continues, estimatedHeight, isGone, writtenAt } from "../../domain/post";
@@ -24,10 +25,11 @@ import { clock, dayName, dayOf, shortDay } from "../../domain/time";
 import { newestOf } from "../../domain/unread";
 import { reachesNewest } from "../../domain/window";
 import { useLanguage, useText } from "../../i18n";
-import type { PostView } from "../../ipc/bindings";
+import type { FirstLine, PostView } from "../../ipc/bindings";
 import { useTimeZone } from "../../stores/app/time-zone";
 import { showPostById } from "../../stores/posts/navigation";
 import { useTimeline, type Divider, type Timeline } from "../../stores/posts/timeline";
+import { MessageList } from "../private/FirstMessages";
 import { postsOnScreen } from "./onScreen";
 import { MissingLine } from "./MissingLine";
 import { Row, type RowProps } from "./Row";
@@ -66,6 +68,8 @@ type FeedProps = Pick<
   deliveryRemarks: ReadonlyMap<string, string>;
   /** Changes of the members of a private topic, oldest first. */
   changes: readonly Change[];
+  /** The messages of a talk whose posts have not arrived, oldest first. */
+  firstMessages: readonly FirstLine[];
   topic: string;
   /** What was posted before is not kept on this device. */
   keptSince: string | null;
@@ -88,6 +92,7 @@ function edgesOf(
   posts: readonly PostView[],
   firstUnread: string | undefined,
   quiet: ReadonlyMap<string, Around>,
+  early: ReadonlyMap<number, unknown>,
 ): (index: number) => Edge {
   const known: Edge[] = [];
   const find = (index: number): Edge => {
@@ -98,6 +103,7 @@ function edgesOf(
     const hasLineAbove =
       isNewDay ||
       post.event.id === firstUnread ||
+      early.has(index - 1) ||
       (quiet.get(post.event.id)?.above.length ?? 0) > 0 ||
       (quiet.get(above.event.id)?.below.length ?? 0) > 0;
     return { isNewDay, isContinued: !hasLineAbove && continues(post, above) };
@@ -109,7 +115,7 @@ function edgesOf(
 const SHOWN_MARK = "kukuri:timeline";
 
 export function Feed(props: FeedProps) {
-  const { topic, timeline, pending, pickingId, changes, look } = props;
+  const { topic, timeline, pending, pickingId, changes, firstMessages, look } = props;
   const isBubble = look !== "row";
   const topicName = useTopicName(topic);
   const t = useText();
@@ -138,6 +144,14 @@ export function Feed(props: FeedProps) {
       ),
     [changes, posts, held],
   );
+  const early = useMemo(
+    () =>
+      placedAmong(firstMessages, firstMessages.length === 0 ? [] : posts.map(writtenAt), {
+        hasOlder: held.hasOlder,
+        hasNewer: !reachesNewest(held),
+      }),
+    [firstMessages, posts, held],
+  );
   /** Everything that can be chosen, each with the post beside which it stands. */
   const stops = () =>
     posts.flatMap(({ event: { id } }) => {
@@ -148,10 +162,10 @@ export function Feed(props: FeedProps) {
   const wantsEnd = isFollowing && reachesNewest(held);
   const timeZone = useTimeZone();
   const edgeOf = useMemo(
-    () => edgesOf(posts, divider?.before, quiet),
+    () => edgesOf(posts, divider?.before, quiet, early),
     // In another time zone, the days begin at other posts.
     // eslint-disable-next-line react-hooks/exhaustive-deps
-    [posts, divider?.before, quiet, timeZone],
+    [posts, divider?.before, quiet, early, timeZone],
   );
   const getItemKey = useCallback((index: number) => posts[index]?.event.id ?? index, [posts]);
   const indexOf = (id: string | undefined) => posts.findIndex((post) => post.event.id === id);
@@ -483,6 +497,7 @@ export function Feed(props: FeedProps) {
                     {t.keptSince(shortDay(Date.parse(props.keptSince), now, language))}
                   </p>
                 ) : null}
+                {item.index === 0 ? <MessageList topic={topic} messages={early.get(-1)} /> : null}
                 <Row
                   topic={topic}
                   post={post}
@@ -511,6 +526,7 @@ export function Feed(props: FeedProps) {
                   onJump={onJump}
                   onActive={setActiveId}
                 />
+                <MessageList topic={topic} messages={early.get(item.index)} />
               </div>
             );
           })}

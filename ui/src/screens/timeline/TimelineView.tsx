@@ -8,9 +8,11 @@ import { StrandedPosts } from "../../components/RefusedPosts";
 import { changesOf, type Change } from "../../domain/changes";
 import { leavesFilesBehind, readersOf, unansweredIn } from "../../domain/delivery";
 import { filesOf } from "../../domain/files";
-import { isMember } from "../../domain/groups";
+import { firstMessagesOf } from "../../domain/first-messages";
+import { hasEnded, isMember } from "../../domain/groups";
 import { isEarlier, isOwnPost, successorOf } from "../../domain/moves";
 import { isNotes, isolated, titleOf } from "../../domain/names";
+import { isGone } from "../../domain/post";
 import { isDatedAhead, newestOf, unreadAfterMark } from "../../domain/unread";
 import { reachesNewest } from "../../domain/window";
 import { useLanguage, useText } from "../../i18n";
@@ -38,8 +40,8 @@ import { MailboxNotices } from "../mailbox/MailboxNotices";
 import { Unheard } from "../private/Heard";
 import { NotIn } from "../private/NotIn";
 import { MovedAway, Replaced } from "../private/Replaced";
-import { EarlierFirstMessages } from "../private/FirstMessages";
-import { TalkNotice } from "../private/TalkNotice";
+import { EarlierFirstMessages, MessageList, useMarkSeen } from "../private/FirstMessages";
+import { TalkEnded, TalkNotice } from "../private/TalkNotice";
 import { useAway, useReaders, useReadersInBrief } from "../private/useReaders";
 import { Warnings } from "../private/Warnings";
 import { Trouble } from "../shell/Trouble";
@@ -83,7 +85,10 @@ export function TimelineView({ topic, own }: TimelineProps) {
   const isIn = !isPrivate || isMember(topic);
   const movedTo = useTopics(({ topics }) => successorOf(topics, id)?.id);
   const missingSince = topic.replaces?.missing_since;
-  const hasComposer = isIn && movedTo === undefined && topic.replaced === undefined;
+  const hasComposer =
+    isIn && movedTo === undefined && topic.replaced === undefined && !hasEnded(topic.talk);
+  const firstMessages = firstMessagesOf(topic);
+  useMarkSeen(topic);
   const needsNoMeeting = topic.talk?.opens_by_mailbox === true;
   const isTalk = topic.talk !== undefined;
   const title = titleOf(topic);
@@ -237,7 +242,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
       <OtherCopy className="timeline-notice" />
       <Unheard topic={id} />
       {timeline?.window.hasOlder === false ? <EarlierFirstMessages topic={topic} /> : null}
-      {topic.talk === undefined ? null : <TalkNotice topic={topic} talk={topic.talk} />}
+      {topic.talk === undefined ? null : <TalkNotice talk={topic.talk} />}
       {/* Over loaded posts, the notice of the absent node says enough. */}
       {timeline?.error &&
       !(timeline.isLoaded && timeline.error.problem.kind === "node_unreachable") ? (
@@ -267,6 +272,8 @@ export function TimelineView({ topic, own }: TimelineProps) {
       />
       {timeline?.isLoaded !== true ? (
         <Placeholders isShown={timeline?.error == null} />
+      ) : firstMessages.length > 0 && posts.every((post) => isGone(post, Date.now())) ? (
+        <MessageList topic={id} messages={firstMessages} />
       ) : posts.length === 0 ? (
         <EmptyTimeline
           topic={topic}
@@ -285,6 +292,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
             namesakes={people.namesakes}
             members={members}
             changes={changes}
+            firstMessages={firstMessages}
             look={isTalk ? "talk" : isPrivate ? "bubble" : "row"}
             deliveryRemarks={deliveryRemarks}
             pending={pending}
@@ -342,6 +350,8 @@ export function TimelineView({ topic, own }: TimelineProps) {
             </>
           )}
         </Composer>
+      ) : isIn && topic.talk !== undefined ? (
+        <TalkEnded talk={topic.talk} />
       ) : (
         <NotIn topic={topic} />
       )}

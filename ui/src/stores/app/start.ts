@@ -1,6 +1,6 @@
 // Begins to show a profile that is open: the list, the first posts, then the rest. Follows the node's events from
 // then on.
-import { groupOf, isConversation } from "../../domain/groups";
+import { isConversation, isNotLetIn } from "../../domain/groups";
 import { unreadAfterMark } from "../../domain/unread";
 import * as ipc from "../../ipc";
 import type { NewsBatch, NodeEvent, PostView, TopicView } from "../../ipc/bindings";
@@ -52,7 +52,7 @@ function readFirstTimeline(topics: readonly TopicView[], own: string): string | 
   const { screen, tab, topic: id } = useView.getState();
   const topic = topics.find((known) => known.id === id);
   if (screen !== "topic" || tab !== "timeline") return null;
-  if (topic === undefined || groupOf(topic) === "invites") return null;
+  if (topic === undefined || isNotLetIn(topic)) return null;
   return useTimeline.getState().openAhead(topic.id, unreadAfterMark(topic), own) ? topic.id : null;
 }
 

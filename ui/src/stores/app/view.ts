@@ -1,5 +1,5 @@
 // What is on screen: topic, tab, panel, thread, search, overlay. Owns no data of these.
-import { create } from "zustand";
+import { create, type StateCreator } from "zustand";
 import type { PostFile } from "../../domain/files";
 import type {
   AppError,
@@ -16,6 +16,8 @@ import type {
   TopicId,
 } from "../../ipc/bindings";
 import { keep, kept } from "./storage";
+import { isPhone } from "./device";
+import { hasUnsavedSettings } from "./unsaved";
 
 export type Tab = "timeline" | "entries" | "connection";
 export type SettingsGroup =
@@ -68,6 +70,7 @@ export type Overlay =
   | { kind: "rename-person"; author: AuthorView }
   /** Deletes a private topic that this device is not in. */
   | { kind: "erase"; topic: TopicId }
+  | { kind: "discard"; leave: () => void }
   /** Joins a private topic again with its owner key. */
   | { kind: "return"; topic: TopicId }
   | { kind: "return-alone"; topic: TopicId }
@@ -157,73 +160,95 @@ export function hasOpen(): boolean {
 /** From this width on the panel stands beside the rest. */
 export const WIDE = 1100;
 
-export const useView = create<ViewStore>((set, get) => ({
-  screen: "topic",
-  topic: null,
-  tab: "timeline",
-  isPanelOpen: window.innerWidth >= WIDE,
-  isInboxOpen: false,
-  isListOpen: false,
-  isThreadOpen: false,
-  settingsGroup: null,
-  overlay: null,
-  turn: 0,
-  openTopic: (topic) => {
-    const isOther = topic !== get().topic;
-    set({
-      screen: "topic",
-      isPanelOpen: get().isPanelOpen && window.innerWidth >= WIDE,
-      isInboxOpen: get().isInboxOpen && window.innerWidth >= WIDE,
-      topic,
-      isListOpen: false,
-      overlay: null,
-      turn: get().turn + 1,
-      ...(isOther ? { tab: "timeline", isThreadOpen: false } : {}),
-    });
-  },
-  openTab: (tab) => {
-    const isPanelOpen = get().isPanelOpen && window.innerWidth >= WIDE;
-    set({ screen: "topic", tab, isThreadOpen: false, isPanelOpen, turn: get().turn + 1 });
-  },
-  openSettings: (group) => {
-    set({ screen: "settings", overlay: null, isListOpen: false, settingsGroup: group ?? null });
-  },
-  openSearch: () => {
-    set({ screen: "search", overlay: null, isListOpen: false, isThreadOpen: false });
-  },
-  openHome: () => {
-    const isInboxOpen = get().isInboxOpen && window.innerWidth >= WIDE;
-    set({ screen: "home", overlay: null, isListOpen: false, isThreadOpen: false, isInboxOpen });
-  },
-  openBookmarks: () => {
-    const isInboxOpen = get().isInboxOpen && window.innerWidth >= WIDE;
-    set({
-      screen: "bookmarks",
-      overlay: null,
-      isListOpen: false,
-      isThreadOpen: false,
-      isInboxOpen,
-    });
-  },
-  setInbox: (isInboxOpen) => {
-    set({ isInboxOpen, isListOpen: false, turn: get().turn + (isInboxOpen ? 0 : 1) });
-  },
-  backToTopic: () => {
-    set({ screen: "topic", isThreadOpen: false, turn: get().turn + 1 });
-  },
-  setPanel: (isPanelOpen) => {
-    set({ isPanelOpen, isInboxOpen: false, turn: get().turn + 1 });
-  },
-  setList: (isListOpen) => {
-    set({ isListOpen, turn: get().turn + (isListOpen ? 0 : 1) });
-  },
-  setThread: (isThreadOpen) => {
-    set({ isThreadOpen, turn: get().turn + (isThreadOpen ? 0 : 1) });
-  },
-  setOverlay: (overlay) => {
-    set({ overlay });
-  },
-}));
+/** The settings that are on screen. A phone shows their list while none are chosen. */
+const settingsOn = ({ screen, settingsGroup }: ViewStore) =>
+  screen === "settings" ? (settingsGroup ?? (isPhone() ? null : "you")) : null;
+
+/** Makes every way out of the settings ask first while they have unsaved text: a key, a click, or Back. */
+const guarded =
+  (creator: StateCreator<ViewStore>): StateCreator<ViewStore> =>
+  (set, get, store) => {
+    store.setState = (change) => {
+      const next = { ...get(), ...(typeof change === "function" ? change(get()) : change) };
+      const leave = () => {
+        set({ overlay: null });
+        set(change);
+      };
+      const isLeaving = settingsOn(get()) !== null && settingsOn(next) !== settingsOn(get());
+      set(isLeaving && hasUnsavedSettings() ? { overlay: { kind: "discard", leave } } : change);
+    };
+    return creator(store.setState, get, store);
+  };
+
+export const useView = create<ViewStore>(
+  guarded((set, get) => ({
+    screen: "topic",
+    topic: null,
+    tab: "timeline",
+    isPanelOpen: window.innerWidth >= WIDE,
+    isInboxOpen: false,
+    isListOpen: false,
+    isThreadOpen: false,
+    settingsGroup: null,
+    overlay: null,
+    turn: 0,
+    openTopic: (topic) => {
+      const isOther = topic !== get().topic;
+      set({
+        screen: "topic",
+        isPanelOpen: get().isPanelOpen && window.innerWidth >= WIDE,
+        isInboxOpen: get().isInboxOpen && window.innerWidth >= WIDE,
+        topic,
+        isListOpen: false,
+        overlay: null,
+        turn: get().turn + 1,
+        ...(isOther ? { tab: "timeline", isThreadOpen: false } : {}),
+      });
+    },
+    openTab: (tab) => {
+      const isPanelOpen = get().isPanelOpen && window.innerWidth >= WIDE;
+      set({ screen: "topic", tab, isThreadOpen: false, isPanelOpen, turn: get().turn + 1 });
+    },
+    openSettings: (group) => {
+      set({ screen: "settings", overlay: null, isListOpen: false, settingsGroup: group ?? null });
+    },
+    openSearch: () => {
+      set({ screen: "search", overlay: null, isListOpen: false, isThreadOpen: false });
+    },
+    openHome: () => {
+      const isInboxOpen = get().isInboxOpen && window.innerWidth >= WIDE;
+      set({ screen: "home", overlay: null, isListOpen: false, isThreadOpen: false, isInboxOpen });
+    },
+    openBookmarks: () => {
+      const isInboxOpen = get().isInboxOpen && window.innerWidth >= WIDE;
+      set({
+        screen: "bookmarks",
+        overlay: null,
+        isListOpen: false,
+        isThreadOpen: false,
+        isInboxOpen,
+      });
+    },
+    setInbox: (isInboxOpen) => {
+      set({ isInboxOpen, isListOpen: false, turn: get().turn + (isInboxOpen ? 0 : 1) });
+    },
+    backToTopic: () => {
+      set({ screen: "topic", isThreadOpen: false, turn: get().turn + 1 });
+    },
+    setPanel: (isPanelOpen) => {
+      set({ isPanelOpen, isInboxOpen: false, turn: get().turn + 1 });
+    },
+    setList: (isListOpen) => {
+      set({ isListOpen, turn: get().turn + (isListOpen ? 0 : 1) });
+    },
+    setThread: (isThreadOpen) => {
+      set({ isThreadOpen, turn: get().turn + (isThreadOpen ? 0 : 1) });
+    },
+    setOverlay: (overlay) => {
+      set({ overlay });
+    },
+  })),
+);
 
 useView.subscribe(({ topic }, before) => {
   if (topic !== null && topic !== before.topic) keep("topic", topic);

@@ -3,7 +3,7 @@
 // Must never keep a post that has an end, nor its line in a reply.
 import { create } from "zustand";
 import { filesOf, isPicture, phaseOf } from "../../domain/files";
-import { groupOf } from "../../domain/groups";
+import { isNotLetIn } from "../../domain/groups";
 import { paced } from "../../domain/pace";
 import { hasEnd, remainingPosts, remainingTopic } from "../../domain/timer";
 import { reachesNewest, withNewest, type Window } from "../../domain/window";
@@ -141,7 +141,7 @@ function mayKeep(): boolean {
 const keptTopics = (): string[] =>
   useTopics
     .getState()
-    .topics.filter((topic) => groupOf(topic) !== "invites")
+    .topics.filter((topic) => !isNotLetIn(topic))
     .sort((a, b) => (b.last_post_at ?? "").localeCompare(a.last_post_at ?? ""))
     .slice(0, TOPICS_MAX)
     .map(({ id }) => id);

@@ -2,6 +2,7 @@
 // those whose post was read or deleted.
 import { paced } from "../../domain/pace";
 import * as ipc from "../../ipc";
+import { isUnreachable } from "../../ipc/browser/errors";
 import { request } from "../../ipc/browser/http";
 import { WITHDRAWN } from "../../worker/notice";
 
@@ -57,13 +58,21 @@ async function shownNotifications(): Promise<Notification[]> {
   }
 }
 
+async function stillNotifies(topic: string, post: string): Promise<boolean> {
+  try {
+    return await request("notifies", { topic: ipc.ref(topic), post });
+  } catch (thrown) {
+    // Without an answer it stays until the next look. After a refusal, as for a topic that was left, it leads nowhere.
+    return isUnreachable(thrown);
+  }
+}
+
 async function closeOutdated(): Promise<void> {
   for (const shown of await shownNotifications()) {
     const { topic, post } = (shown.data ?? {}) as { topic?: string; post?: string | null };
     if (shown.tag === WITHDRAWN) shown.close();
     if (topic === undefined || post == null) continue;
-    // Without an answer it stays until the next look.
-    if (!(await request("notifies", { topic, post }).catch(() => true))) shown.close();
+    if (!(await stillNotifies(topic, post))) shown.close();
   }
 }
 

@@ -95,9 +95,11 @@ describe("the entries of a topic", () => {
     expect(row("meter/00000/value")).toBeDefined();
     gate.go();
     await vi.advanceTimersByTimeAsync(10);
-    expect(useEntries.getState().list.prefix).toBe("meter/");
-    const prefixes = called("kv.list").map(({ args }) => (args as { prefix: string }).prefix);
-    expect(prefixes).toEqual(["", "m", "meter/"]);
+    expect(useEntries.getState().list.filter).toBe("meter/");
+    const filters = called("kv.list").map(
+      ({ args }) => (args as { containing: string }).containing,
+    );
+    expect(filters).toEqual(["", "m", "meter/"]);
   });
 
   it("that were deleted are found by their whole key", async () => {

@@ -1,4 +1,4 @@
-// The entries of the topic on screen: what was read of them, filtered by how their keys begin, and
+// The entries of the topic on screen: what was read of them, filtered by a part of their keys, and
 // kept up to date by what arrives. One topic at a time.
 import { create } from "zustand";
 import { comparedKeys, KEY_BYTES_MAX, rowOf, utf8Length, type EntryRow } from "../../domain/entry";
@@ -16,7 +16,7 @@ const PAUSE_MS = 150;
 
 type EntriesStore = {
   topic: string | null;
-  /** How the keys begin that are wanted, as it is typed. */
+  /** What the wanted keys contain, as it is typed. */
   filter: string;
   list: EntryList;
   isLoaded: boolean;
@@ -42,8 +42,8 @@ let timer: ReturnType<typeof setTimeout> | null = null;
 const query = screenQuery();
 
 export const useEntries = create<EntriesStore>((set, get) => {
-  const page = async (topic: string, prefix: string, after: string | null, limit = PAGE) => {
-    const read = await ipc.readEntries({ topic, prefix, after, limit });
+  const page = async (topic: string, filter: string, after: string | null, limit = PAGE) => {
+    const read = await ipc.readEntries({ topic, prefix: "", containing: filter, after, limit });
     return { rows: read.entries.map(rowOf), next: read.next };
   };
   /** A key that is named in full is shown also if it holds nothing any more. */
@@ -54,28 +54,28 @@ export const useEntries = create<EntriesStore>((set, get) => {
   };
   /** Whether the next read adds a page. Any other reads all that is held again. */
   let wantsMore = false;
-  const readList = async (topic: string, prefix: string): Promise<EntryList> => {
+  const readList = async (topic: string, filter: string): Promise<EntryList> => {
     const { list, isLoaded } = get();
-    const isHeld = isLoaded && list.prefix === prefix;
+    const isHeld = isLoaded && list.filter === filter;
     if (wantsMore) {
       wantsMore = false;
-      const read = await page(topic, prefix, list.next);
+      const read = await page(topic, filter, list.next);
       return lists.withPage(get().list, read.rows, read.next);
     }
     const readPages = async () => {
-      let fresh = lists.emptyList(prefix);
+      let fresh = lists.emptyList(filter);
       do {
-        const read = await page(topic, prefix, fresh.next, isHeld ? 2 * PAGE : PAGE);
+        const read = await page(topic, filter, fresh.next, isHeld ? 2 * PAGE : PAGE);
         fresh = lists.withPage(fresh, read.rows, read.next);
       } while (isHeld && fresh.next !== null && !reaches(fresh.next, list.next));
       return fresh;
     };
-    return lists.withWrites(...(await Promise.all([readPages(), exactly(topic, prefix)])));
+    return lists.withWrites(...(await Promise.all([readPages(), exactly(topic, filter)])));
   };
-  const begin = (topic: string, prefix: string) => {
+  const begin = (topic: string, filter: string) => {
     set({ isReading: true, error: null });
     const read = async () => {
-      const [list, told] = await withNews(topic, () => readList(topic, prefix));
+      const [list, told] = await withNews(topic, () => readList(topic, filter));
       return told.reduce(applied, list);
     };
     return query.open(read, {
@@ -117,7 +117,7 @@ export const useEntries = create<EntriesStore>((set, get) => {
       const { topic, filter, isLoaded, list } = get();
       if (topic === null) return;
       set({ error: null });
-      if (isLoaded && list.prefix === filter && list.next !== null) await get().more();
+      if (isLoaded && list.filter === filter && list.next !== null) await get().more();
       else await begin(topic, filter);
     },
     take: (topic, writes) => {

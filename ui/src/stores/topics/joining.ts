@@ -48,12 +48,13 @@ export async function openByName(name: string, isChosen = false): Promise<void> 
 export function openAdded(topic: TopicView, wanted: string): void {
   const { openTopic, setOverlay } = useView.getState();
   openTopic(topic.id);
-  if (normalized(wanted) === normalized(topic.name)) return;
-  // The name comes with the move, if this is the topic that replaces its namesake.
   const { topics } = useTopics.getState();
   const namesake = topics.find(
     ({ name, visibility }) => visibility === "private" && normalized(name) === normalized(wanted),
   );
-  if (namesake?.replaced !== undefined || topic.replaces !== undefined) return;
+  // The node also changes a name that nothing has, such as one that begins with "@".
+  if (namesake === undefined || normalized(wanted) === normalized(topic.name)) return;
+  // The name comes with the move, if this is the topic that replaces its namesake.
+  if (namesake.replaced !== undefined || topic.replaces !== undefined) return;
   setOverlay({ kind: "rename", topic: topic.id, taken: wanted });
 }

@@ -1,14 +1,13 @@
 // The own posts whose deletion is still to come: five seconds to think again. Rust carries them
 // out if the program ends first. They stay in the storage until the outbox takes them, in case of a crash.
 import { create } from "zustand";
-import { partsOfMessage } from "../../domain/post";
 import * as ipc from "../../ipc";
 import type { PostView } from "../../ipc/bindings";
 import { addChange } from "./changes";
 import { keep, kept } from "../app/storage";
 import { useToasts } from "../app/toasts";
 import { useView } from "../app/view";
-import { heldIn } from "../posts/stale";
+import { partsOf } from "../posts/parts";
 
 const UNDO_MS = 5000;
 
@@ -67,7 +66,7 @@ function stopWaiting(parts: readonly Deletion[]): boolean {
 /** Deletes an own message after five seconds, unless it is undone. */
 export function deleteSoon(topic: string, post: PostView): void {
   const { pending } = useDeletions.getState();
-  const parts = partsOfMessage(post, heldIn(topic))
+  const parts = partsOf(topic, post)
     .map(({ event }) => ({ topic, id: event.id, author: event.pubkey }))
     .filter(({ id }) => !pending.has(id));
   if (parts.length === 0) return;

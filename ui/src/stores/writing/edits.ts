@@ -6,6 +6,7 @@ import type { Text } from "../../i18n/en";
 import type { AppError, PostView, FoundSecret } from "../../ipc/bindings";
 import { showPostById } from "../posts/navigation";
 import { useToasts } from "../app/toasts";
+import { warnOfUnload } from "../app/unsaved";
 import { useView } from "../app/view";
 
 export type Edit = {
@@ -44,6 +45,13 @@ export const useEdits = create<EditStore>((set, get) => ({
     set({ edits });
   },
 }));
+
+let stopWarning: (() => void) | null = null;
+// An edit is kept nowhere else, and stays open while another topic is on screen.
+useEdits.subscribe(({ edits }) => {
+  stopWarning?.();
+  stopWarning = Object.keys(edits).length > 0 ? warnOfUnload() : null;
+});
 
 function open(edit: Edit): void {
   useEdits.setState(({ edits }) => ({ edits: { ...edits, [edit.id]: edit }, latest: edit.id }));
