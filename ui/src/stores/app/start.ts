@@ -1,6 +1,6 @@
 // Begins to show a profile that is open: the list, the first posts, then the rest. Follows the node's events from
 // then on.
-import { groupOf, isConversation } from "../../domain/groups";
+import { isConversation, isNotLetIn } from "../../domain/groups";
 import { unreadAfterMark } from "../../domain/unread";
 import * as ipc from "../../ipc";
 import type { NewsBatch, NodeEvent, PostView, TopicView } from "../../ipc/bindings";
@@ -22,6 +22,7 @@ import { publishEvents } from "./news";
 import { afterPaint } from "./paint";
 import { startQueries } from "./queries";
 import { lastTopic, useView, whenNoDialogIsOpen } from "./view";
+import { watchGoneTopics } from "../topics/gone";
 
 /** The least time from the start until the queries that the first posts do not need. */
 const LATER_MS = 500;
@@ -51,7 +52,7 @@ function readFirstTimeline(topics: readonly TopicView[], own: string): string | 
   const { screen, tab, topic: id } = useView.getState();
   const topic = topics.find((known) => known.id === id);
   if (screen !== "topic" || tab !== "timeline") return null;
-  if (topic === undefined || groupOf(topic) === "invites") return null;
+  if (topic === undefined || isNotLetIn(topic)) return null;
   return useTimeline.getState().openAhead(topic.id, unreadAfterMark(topic), own) ? topic.id : null;
 }
 
@@ -73,7 +74,7 @@ export async function begin(
   // The timeline comes first.
   const firstTopic = readFirstTimeline(topics, own);
   const watchers = [watchMoves(own), watchArrivals(own), watchMentions(isForMe)];
-  started.push(...watchers, watchFounders(), watchEnds());
+  started.push(...watchers, watchFounders(), watchGoneTopics(), watchEnds());
   startQueries("first");
   // The status, from which these topics come, lacks their last posts.
   if (topics.some(isConversation)) useTopics.getState().refresh();
