@@ -10,6 +10,7 @@ mod ended;
 mod floods;
 mod halves;
 mod hearing;
+mod kept;
 mod keys;
 mod leaving;
 mod limits;
