@@ -228,7 +228,7 @@ pub enum Command {
     Create(Topic),
     /// `create-from TOPIC OTHER`: invites the members of the other topic.
     CreateFrom(Topic, Topic),
-    /// `invite TOPIC TICKET once|many DAYS`; 0 days for no end.
+    /// `invite TOPIC TICKET once|many DAYS`; 0 days for no end. With a mailbox, one for `once` is kept.
     Invite {
         topic: Topic,
         ticket: u32,
@@ -249,6 +249,9 @@ pub enum Command {
     Note,
     /// `accept TICKET`
     Accept(u32),
+    /// `accept-from TICKET DEVICE`: accepts a used kept ticket that was altered to name a member's device. That one
+    /// runs a changed program, which poses as the topic.
+    AcceptFrom(u32, Device),
     /// `force TICKET`: a changed program takes its own `Join` as admitted, and shows its log.
     Force(u32),
     /// `accept-invite TOPIC`: accepts the invite in the inbox.
@@ -263,7 +266,7 @@ pub enum Command {
     Unset(Topic, &'static str),
     /// `photo TOPIC`: gives it a new photo.
     Photo(Topic),
-    /// `post TOPIC`
+    /// `post TOPIC`. The text of a waiting device becomes a post later.
     Post(Topic),
     /// `post-long TOPIC BYTES`. With 29,500 bytes it does not fit into the parcel that has the statements.
     PostLong(Topic, usize),
@@ -388,6 +391,8 @@ pub enum Expectation {
     Reads(Device, Topic, bool),
     /// `expect DEVICE dot TOPIC`, or `ring`: whether its last visit showed the latest post "in the mailbox".
     Dot(Device, Topic, bool),
+    /// `expect DEVICE may-stop TOPIC`, or `must-run`: whether its last visit showed its request to join as deposited.
+    MayStop(Device, Topic, bool),
     /// `expect DEVICE has FILE`, or `lacks`: whether the whole file is on its disk.
     Has(Device, u32, bool),
     /// `expect DEVICE in TOPIC`, or `out`: what it says of itself.
@@ -611,6 +616,7 @@ impl<'a> Words<'a> {
                 _ => return None,
             }),
             "accept" => Command::Accept(self.number()?),
+            "accept-from" => Command::AcceptFrom(self.number()?, self.device()?),
             "force" => Command::Force(self.number()?),
             "accept-invite" => Command::AcceptInvite(self.topic()?),
             "invite-person" => Command::InvitePerson(self.topic()?, self.person()?),
@@ -693,6 +699,9 @@ impl<'a> Words<'a> {
             "no-value" => Expectation::Value(device, self.topic()?, self.key()?, None),
             "unread" => Expectation::Unread(device, self.topic()?, self.number()?),
             "dot" | "ring" => Expectation::Dot(device, self.topic()?, verb == "dot"),
+            "may-stop" | "must-run" => {
+                Expectation::MayStop(device, self.topic()?, verb == "may-stop")
+            }
             "has" | "lacks" => Expectation::Has(device, self.number()?, verb == "has"),
             "in" | "out" => Expectation::IsIn(device, self.topic()?, verb == "in"),
             "lists" | "omits" => {

@@ -24,6 +24,9 @@ use crate::roster::Roster;
 /// The text of every post but a note or a shared ticket.
 pub const USUAL_TEXT: &str = "a private post";
 
+/// The start of a text that was written while its device waited to be let in.
+pub const UNSENT_TEXT: &str = "written while waiting";
+
 /// The key under which the photo of a topic counts among its writes.
 const PHOTO_KEY: &str = "the photo";
 
@@ -113,6 +116,8 @@ pub struct Disk {
     pub events: BTreeSet<EventId>,
     /// The texts of the notes, and of the posts with a ticket.
     pub texts: BTreeSet<String>,
+    /// The posts that were written by a waiting device, with their texts.
+    pub unsent_texts: BTreeMap<EventId, String>,
     /// Those of private topics, also the ones that have lost.
     pub writes: BTreeMap<EventId, Write>,
     /// Those of all topics.
@@ -206,7 +211,10 @@ impl Disk {
     fn add_event(&mut self, topic: TopicId, event: &SignedEvent) {
         self.events.insert(event.id());
         if is_post(event.kind()) {
-            if event.content() != USUAL_TEXT {
+            if event.content().starts_with(UNSENT_TEXT) {
+                self.unsent_texts
+                    .insert(event.id(), event.content().to_owned());
+            } else if event.content() != USUAL_TEXT {
                 self.texts.insert(event.content().to_owned());
             }
         } else if let Some(entry) = event.entry() {

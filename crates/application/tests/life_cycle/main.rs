@@ -87,6 +87,9 @@ fn generated_runs_keep_the_invariants() {
             Finding::WriterTold,
             Finding::CopyTold,
             Finding::Erased,
+            Finding::Requested,
+            Finding::Admitted,
+            Finding::PostedLater,
         ] {
             assert!(total.of(finding) > 0, "{finding:?} in no run");
         }

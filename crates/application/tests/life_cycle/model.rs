@@ -115,8 +115,10 @@ pub struct Ticket {
     /// In minutes since the start.
     ends_at: Option<u64>,
     validity: Validity,
-    /// Every current device has its invite.
+    /// Every current device has its invite. For a kept one, a settle has passed since it was made.
     is_known: bool,
+    /// Its invite is in no log, and only `by` admits by it.
+    is_kept: bool,
     accepted_by: BTreeSet<Device>,
     /// It came sealed, and `by` has accepted it.
     is_personal: bool,

@@ -28,7 +28,7 @@ use kukuri_domain::{
     AuthorId, DeviceId, EventId, SignedEvent, TopicId, UnixMs,
     event::Meaning,
     mailbox::{Address, Contents, ParcelLabel, RelayUrl, Tweak},
-    roster::{Act, Statement},
+    roster::{Act, InviteKey, Statement},
     topic::GroupId,
 };
 use serde::Deserialize;
@@ -65,6 +65,14 @@ pub struct Sent {
     event: SignedEvent,
 }
 
+struct Request {
+    by: Device,
+    relay: Relay,
+    id: EventId,
+    address: Address,
+    is_swallowed: bool,
+}
+
 #[derive(Default)]
 struct Ledger {
     moods: BTreeMap<Relay, Mood>,
@@ -72,6 +80,8 @@ struct Ledger {
     /// In order, without those of trials.
     sent: Vec<Arc<Sent>>,
     sent_by_id: BTreeMap<EventId, Arc<Sent>>,
+    /// The parcels at other addresses than their writers' own: the requests to join, and those of trials.
+    requests: Vec<Request>,
     groups: BTreeMap<Address, GroupId>,
     /// Whether each statement is a removal, so that each is verified once.
     removals: BTreeMap<EventId, bool>,
@@ -249,6 +259,31 @@ impl Relays {
         sent.flatten().cloned().collect()
     }
 
+    /// The number of parcels that devices have sent to other addresses than their own.
+    pub fn count_requests(&self) -> usize {
+        lock(&self.ledger).requests.len()
+    }
+
+    /// The devices whose parcel at the address of an invite a relay can give out, as in [`servable`](Self::servable).
+    pub fn list_requesters(
+        &self,
+        relay: Relay,
+        topic: TopicId,
+        invite: InviteKey,
+    ) -> BTreeSet<Device> {
+        let is_honest = self.is_honest(relay);
+        let stored = self.fake.stored(&url_of(relay));
+        let ledger = lock(&self.ledger);
+        let group = ledger.groups.values().find(|it| it.local_id() == topic);
+        let address = group.and_then(|group| invite.mailbox_address(*group));
+        let requests = ledger.requests.iter().filter(|it| {
+            (it.relay, Some(it.address)) == (relay, address)
+                && !it.is_swallowed
+                && (!is_honest || stored.iter().any(|one| one.id() == it.id))
+        });
+        requests.map(|it| it.by).collect()
+    }
+
     /// Whether a device's key opens a parcel that tells it more than its own removal.
     pub fn opens(&self, device: Device, sent: &Sent) -> bool {
         if sent.is_dismissal() {
@@ -310,7 +345,7 @@ impl Route {
         }
     }
 
-    /// `None` for the key of a trial.
+    /// `None` for the key of a trial or of an invite.
     async fn find_group(&self, address: Address) -> Option<GroupId> {
         if let Some(group) = lock(&self.ledger).groups.get(&address) {
             return Some(*group);
@@ -325,6 +360,15 @@ impl Route {
 
     async fn record_parcel(&self, relay: Relay, event: &SignedEvent) {
         let Some(group) = self.find_group(event.author()).await else {
+            let mut ledger = lock(&self.ledger);
+            let request = Request {
+                by: self.device,
+                relay,
+                id: event.id(),
+                address: event.author(),
+                is_swallowed: ledger.moods[relay] == Mood::Swallows,
+            };
+            ledger.requests.push(request);
             return;
         };
         let Parcel {

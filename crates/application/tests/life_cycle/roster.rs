@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use kukuri_application::protocol::membership::KEPT_END;
 use kukuri_domain::{
     AuthorId, DeviceId, EventId, PeerId, UnixMs,
     roster::{Act, InviteKey, Log, MemberKey, State, Statement},
@@ -125,9 +126,11 @@ impl Roster {
     }
 
     /// The `Invite` of a key, and its end in seconds. `None` if it has no end, or if the owner needed none.
+    ///
+    /// The end of a kept invite keeps nobody out, because its maker's `Revoke` vouches for the `Join`.
     pub fn end_of(&self, invite: InviteKey) -> Option<(EventId, u64)> {
         self.log.statements().find_map(|one| match *one.act() {
-            Act::Invite { key, until, .. } if key == invite && until != 0 => {
+            Act::Invite { key, until, .. } if key == invite && until > KEPT_END => {
                 Some((one.id(), until))
             }
             _ => None,
@@ -191,11 +194,40 @@ impl Roster {
         statements.any(|one| *one.act() == Act::Revoke(None))
     }
 
+    /// The revocations of all invites, and the statements that took somebody out who has not left by themselves.
+    pub fn list_removals_and_withdrawals(&self) -> BTreeSet<EventId> {
+        let found = self.log.statements().filter(|one| {
+            let is_leave = self.left.contains(&MemberKey(one.by().0));
+            *one.act() == Act::Revoke(None) || (self.state.takings.contains(&one.id()) && !is_leave)
+        });
+        found.map(Statement::id).collect()
+    }
+
+    /// The number of `Join`s that name an invite, whether they count or not.
+    pub fn count_joins(&self, invite: InviteKey) -> usize {
+        let acts = self.log.statements().map(Statement::act);
+        acts.filter(|act| matches!(act, Act::Join(it) if it.claim.invite == invite))
+            .count()
+    }
+
+    /// The `Revoke` that completes an admission by a kept invite: it names the `Invite`, and builds on a `Join` by it.
+    pub fn find_admission(&self, invite: InviteKey) -> Option<EventId> {
+        let act_of = |id: &EventId| self.log.get(*id).map(Statement::act);
+        let is_join =
+            |id: &EventId| matches!(act_of(id), Some(Act::Join(it)) if it.claim.invite == invite);
+        let is_invite =
+            |id: &EventId| matches!(act_of(id), Some(Act::Invite { key, .. }) if *key == invite);
+        let revoke = self.log.statements().find(|one| {
+            matches!(one.act(), Act::Revoke(Some(id)) if is_invite(id))
+                && one.parents().iter().any(is_join)
+        });
+        revoke.map(Statement::id)
+    }
+
     /// Whether several keys have come by an invite that was for one.
     pub fn is_overused(&self, invite: InviteKey) -> bool {
         let acts = || self.log.statements().map(Statement::act);
-        let uses = acts().filter(|act| matches!(act, Act::Join(it) if it.claim.invite == invite));
-        uses.count() > 1
+        self.count_joins(invite) > 1
             && acts()
                 .any(|act| matches!(act, Act::Invite { key, once: true, .. } if *key == invite))
     }

@@ -1,5 +1,6 @@
 //! One run: each act goes to the machines and to the model, and then the invariants are checked.
 
+mod admissions;
 mod auto_backups;
 mod browsers;
 mod commands;
@@ -28,6 +29,7 @@ mod shifts;
 mod talks;
 mod thieves;
 mod told;
+mod unsent;
 mod values;
 mod visits;
 
@@ -121,6 +123,8 @@ pub struct Simulation {
     world: World,
     ids: BTreeMap<Topic, TopicId>,
     tickets: BTreeMap<u32, Ticket>,
+    admissions: admissions::Admissions,
+    unsent: Vec<unsent::UnsentText>,
     /// The tickets that existed when each device was first removed.
     earlier_tickets: BTreeMap<Device, BTreeSet<u32>>,
     browsers: BTreeMap<Device, browsers::Browser>,
@@ -180,6 +184,8 @@ impl Simulation {
             world: World::new().await,
             ids: BTreeMap::new(),
             tickets: BTreeMap::new(),
+            admissions: admissions::Admissions::default(),
+            unsent: Vec::new(),
             earlier_tickets: BTreeMap::new(),
             browsers: BTreeMap::new(),
             notes: Vec::new(),
@@ -447,6 +453,10 @@ impl Simulation {
                 let post = self.latest_posts[topic];
                 let visits = &self.mailboxes.visits;
                 (visits.has_dot(device, self.ids[topic], post), expected)
+            }
+            Expectation::MayStop(device, topic, expected) => {
+                let visits = &self.mailboxes.visits;
+                (visits.has_requested(device, self.ids[topic]), expected)
             }
             Expectation::Has(device, file, expected) => {
                 (self.has_file(device, self.file(file).id), expected)

@@ -135,6 +135,11 @@ stories! {
     SpareDuringKeyRequest for 45: the_thief_deletes_after_the_report,
     ShowEarlierPostsOfMembers for 46: the_thief_undoes_every_invite,
     EraseEnded for 41: posts_end_while_everybody_sleeps,
+    CheckAdmissions for 48: a_member_poses_as_the_topic,
+    EndKeptInvites for 49: the_thief_has_read_a_kept_ticket,
+    AdmitAfterReading for 49: a_request_comes_while_a_stolen_laptop_reads,
+    RevokeUnseenInvites for 43: the_stolen_phone_was_never_in_the_topic,
+    PostponeRevoke for 52: nobody_answers_a_removal,
     RequireSecondClock for 42: a_clock_is_a_year_past_the_timer,
 }
 
@@ -200,6 +205,17 @@ fn slow_mailboxes_keep_their_promises(
     play(story);
 }
 
+/// Stories of kept invites and postponed revocations that need no safeguard of their own.
+#[rstest]
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_only_the_right_people_get_in(
+    #[files("tests/life_cycle/stories/admissions/*.txt")]
+    #[mode = str]
+    story: &str,
+) {
+    play(story);
+}
+
 /// Stories of a thief with the owner key that need no safeguard of their own.
 #[rstest]
 #[ignore = "slow: cargo xtask test slow"]
@@ -216,7 +232,20 @@ fn slow_a_thief_is_not_believed(
 #[rstest]
 #[ignore = "plays a story once for each commit: `cargo xtask release-check life-cycle`"]
 fn generated_runs_with_a_crash_shut_the_removed_out(#[values("remove", "visit")] verb: &str) {
-    let story = include_str!("stories/killed_around_a_removal.txt");
+    play_with_each_crash(include_str!("stories/killed_around_a_removal.txt"), verb);
+}
+
+/// The same for the device that admits by a kept invite, and for the newcomer.
+#[rstest]
+#[ignore = "plays a story once for each commit: `cargo xtask release-check life-cycle`"]
+fn generated_runs_with_a_crash_admit_one(#[values("mika", "oma")] person: &str) {
+    let story = include_str!("stories/killed_around_an_admission.txt");
+    let story = story.replace(&format!("*{person}.laptop "), &format!("{person}.laptop *"));
+    play_with_each_crash(&story, "visit");
+}
+
+/// Plays a story with a crash after each number of commits of the act `*verb`.
+fn play_with_each_crash(story: &str, verb: &str) {
     for writes in 0.. {
         let story = story.replace(&format!("*{verb}"), &format!("crash {writes} {verb}"));
         let run = Run::play(0, None, &lines(&story.replace('*', "")));

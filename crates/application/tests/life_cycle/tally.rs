@@ -43,6 +43,12 @@ pub enum Finding {
     LateWriteKeptOut,
     /// A device has erased a post that had an end.
     Erased,
+    /// A visitor has left a request to join in the mailbox, and says so.
+    Requested,
+    /// A kept invite has admitted somebody.
+    Admitted,
+    /// A text of a waiting device has become a post.
+    PostedLater,
     Limit(Limit),
 }
 

@@ -11,7 +11,7 @@ use crate::acts::RELAYS;
 type Episode = fn(&mut Generator, &Model) -> Option<Vec<String>>;
 
 /// Each kind of episode with its weight.
-const EPISODES: [(u32, Episode); 8] = [
+const EPISODES: [(u32, Episode); 10] = [
     (12, Generator::live_apart),
     (3, Generator::visit_once),
     (4, Generator::disturb_relay),
@@ -19,6 +19,8 @@ const EPISODES: [(u32, Episode); 8] = [
     (2, Generator::propose_thiefs_relay),
     (2, Generator::restore_apart),
     (2, Generator::admit_apart),
+    (5, Generator::admit_by_mail),
+    (2, Generator::remove_unanswered),
     (4, Generator::strain_mailbox),
 ];
 /// The episodes of a run that is apart.
@@ -248,6 +250,79 @@ impl Generator {
             format!("{admin} visit"),
             format!("{guest} visit"),
         ])
+    }
+
+    /// Somebody asks to join through the mailbox, and writes. Until the admin runs again, a second holder of the ticket
+    /// may ask too, time may pass, or somebody else may act.
+    fn admit_by_mail(&mut self, model: &Model) -> Option<Vec<String>> {
+        let topic = self.pick(self.mailboxes.topics.clone())?;
+        let admin = self.admin(model, topic)?;
+        let is_out = |one, _: &DeviceState| model.verdict(one, topic) == Verdict::MustNot;
+        let guest = self.device(model, is_out)?;
+        self.number += 1;
+        let ticket = self.number;
+        let ask = |guest: Device| {
+            [
+                format!("{guest} accept {ticket}"),
+                format!("{guest} mailbox {topic} accept"),
+                format!("{guest} post {topic}"),
+                format!("{guest} visit"),
+            ]
+        };
+        let mut acts = vec![
+            "apart".to_owned(),
+            format!("{admin} invite {topic} {ticket} once 7"),
+            format!("{admin} visit"),
+        ];
+        acts.extend(ask(guest));
+        let other = self.device(model, |one, _| one != guest && one != admin)?;
+        match self.rng.random_range(0..6) {
+            0 | 1 => acts.extend(ask(other)),
+            2 => acts.push(format!("sleep {}", self.pick([30, 216, 480])?)),
+            3 => {
+                acts.extend(self.sit(model, other, topic).unwrap_or_default());
+                acts.push(format!("{other} visit"));
+            }
+            _ => {}
+        }
+        acts.extend([
+            format!("{admin} {}visit", self.crash()),
+            format!("{admin} visit"),
+            format!("{guest} {}visit", self.crash()),
+            format!("{guest} visit"),
+        ]);
+        Some(acts)
+    }
+
+    /// Somebody joins through a member while the admin is off. She then removes another one without a network, who
+    /// tries the ticket.
+    fn remove_unanswered(&mut self, model: &Model) -> Option<Vec<String>> {
+        let topic = self.pick(self.mailboxes.topics.clone())?;
+        let admin = self.admin(model, topic)?;
+        let mut others = members(model, topic);
+        others.retain(|it| it.person != admin.person);
+        let removed = self.pick(others.clone())?;
+        let host = self.pick(others.into_iter().filter(|it| it.person != removed.person))?;
+        let guest = self.device(model, |one, _| {
+            model.verdict(one, topic) == Verdict::MustNot
+        })?;
+        self.number += 1;
+        let ticket = self.number;
+        let mut acts = vec![
+            "heal".to_owned(),
+            format!("{host} start"),
+            format!("{admin} invite {topic} {ticket} many 7"),
+        ];
+        let rest = model.devices.keys().filter(|one| **one != admin);
+        acts.extend(rest.map(|one| format!("cut {admin} {one}")));
+        acts.extend([
+            format!("{guest} accept {ticket}"),
+            format!("{admin} {}remove {topic} {}", self.crash(), removed.person),
+            format!("{removed} accept {ticket}"),
+            "heal".to_owned(),
+            format!("{admin} visit"),
+        ]);
+        Some(acts)
     }
 
     /// What happens before a visit.

@@ -53,6 +53,8 @@ struct Plan {
     /// The owner is in Ken's club too.
     has_club: bool,
     is_reported: bool,
+    /// The kept tickets that stand in posts which the thief reads. Only a member's theft with a mailbox has them.
+    kept_tickets: Vec<u32>,
     /// The devices that the thief uses. The first has the victim's member key, if any has.
     thieves: Vec<String>,
 }
@@ -81,10 +83,13 @@ pub(super) fn plan_run(seed: u64) -> Option<Vec<String>> {
         number: 2,
         members: vec!["ken", "oma"],
         is_reported: false,
+        kept_tickets: Vec::new(),
         thieves: vec!["mika.laptop".to_owned()],
     };
-    if robs_member {
-        plan.rob_member(seed / 16 * 2 + seed % 2);
+    if robs_member && seed % 64 == 42 {
+        plan.rob_outsider();
+    } else if robs_member {
+        plan.rob_member(seed / 16 * 2 + seed % 2, seed % 16 == 10);
     } else {
         plan.found_family(seed % 16 == 13);
         plan.rob_owner();

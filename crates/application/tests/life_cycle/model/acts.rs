@@ -36,10 +36,25 @@ impl Model {
             ends_at,
             validity: if is_sound { Valid } else { Doubtful },
             is_known: false,
+            is_kept: false,
             accepted_by: BTreeSet::new(),
             is_personal: false,
         };
         self.tickets.insert(id, ticket);
+    }
+
+    /// The invite that was just made stays out of the log.
+    pub fn keep_invite(&mut self, id: u32) {
+        self.tickets.get_mut(&id).expect("it was made").is_kept = true;
+    }
+
+    /// The device has dropped a relay, which may have been its last.
+    pub fn doubt_kept_invites(&mut self, by: Device) {
+        for ticket in self.tickets.values_mut() {
+            if ticket.is_kept && ticket.by == by && ticket.validity == Valid {
+                ticket.validity = Doubtful;
+            }
+        }
     }
 
     /// `said` is the standing that the command reported; `None` after a crash.
@@ -49,7 +64,7 @@ impl Model {
         let ticket = ticket.clone();
         let topic = ticket.topic;
         self.state(by).has_tried.insert(topic);
-        let is_in = self.is_current(by, topic) && ticket.is_known;
+        let is_in = self.is_current(by, topic) && ticket.is_known && !ticket.is_kept;
         let is_over = ticket.ends_at.is_some_and(|end| end + GRACE_MINUTES < now);
         let is_waiting =
             |key: &Key| key.by == by && key.ticket == Some(id) && key.validity != Ended;
@@ -97,6 +112,7 @@ impl Model {
             ends_at: None,
             validity: Doubtful,
             is_known: false,
+            is_kept: false,
             accepted_by: BTreeSet::new(),
             is_personal: true,
         };
@@ -468,9 +484,14 @@ impl Model {
         }
         let tickets = self.withdraw(by, topic, None);
         self.doubt_keys(person, topic);
+        // A revocation shuts out nobody whom another device has admitted by a kept invite.
+        let is_revoked = |id: u32| {
+            let ticket = &self.tickets[&id];
+            tickets.contains(&id) && (!ticket.is_kept || ticket.by == by)
+        };
         let keys = self.keys_of(person, topic).filter(|key| {
             let key = &self.keys[*key];
-            key.is_known || (!is_admin && key.ticket.is_some_and(|id| tickets.contains(&id)))
+            key.is_known || (!is_admin && key.ticket.is_some_and(is_revoked))
         });
         (keys.collect(), tickets)
     }

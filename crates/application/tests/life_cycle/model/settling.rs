@@ -80,6 +80,18 @@ impl Model {
                 }
             }
         }
+        // A kept invite ends when its maker hears of any of these, even of one that is older.
+        let may_end_kept = changes.iter().any(|change| {
+            !matches!(
+                change.what,
+                What::Invited(_) | What::Joined { .. } | What::Named
+            )
+        });
+        for ticket in self.tickets.values_mut().filter(|_| may_end_kept) {
+            if ticket.is_kept && ticket.topic == topic && ticket.validity == Valid {
+                ticket.validity = Doubtful;
+            }
+        }
         for change in changes.iter().filter(|change| change.is_sound) {
             if !self.topics[topic].is_taken {
                 self.settle_change(change, &changes, topic, now);
@@ -111,7 +123,14 @@ impl Model {
                 let is_open = ticket.ends_at.is_none_or(|end| now < end);
                 let has_meeting_place =
                     ticket.ends_at.is_some() && self.has_witness(topic, by.person);
-                let is_reached = self.is_current(ticket.by, topic) || has_meeting_place;
+                let is_reached = if ticket.is_kept {
+                    // The removal of any device may end the invite, or pause the mailbox.
+                    self.is_current(ticket.by, topic)
+                        && self.topics[topic].late_leavers.is_empty()
+                        && self.devices.values().all(|one| !one.is_doubted)
+                } else {
+                    self.is_current(ticket.by, topic) || has_meeting_place
+                };
                 let is_calm = PEOPLE.iter().all(|one| !self.is_disturbed(one, topic));
                 if ticket.validity == Valid
                     && (uses == 1 || !ticket.once)
@@ -135,7 +154,12 @@ impl Model {
                 });
                 let is_admin = self.topics[topic].admins.contains(person);
                 if self.is_current(by, topic) && !is_named && (*has_owner_key || !is_admin) {
-                    self.end(keys, tickets);
+                    if new_key.is_some() || !self.may_postpone_revoke(by, topic, person) {
+                        self.end(by, keys, tickets);
+                    } else {
+                        let known = keys.iter().copied().filter(|key| self.keys[*key].is_known);
+                        self.end(by, &Vec::from_iter(known), &[]);
+                    }
                     if let Some(key) = *new_key {
                         self.settle_new_key(key, others().next().is_none());
                     }
@@ -147,12 +171,12 @@ impl Model {
                     }
                 }
             }
-            What::Revoked(tickets) if self.is_current(by, topic) => self.end(&[], tickets),
+            What::Revoked(tickets) if self.is_current(by, topic) => self.end(by, &[], tickets),
             What::Returned { key, keys, tickets } => {
                 let is_alone =
                     others().all(|other| other.by == by && matches!(other.what, What::Returning));
                 if is_alone && self.devices[&by].is_reliable() {
-                    self.end(keys, tickets);
+                    self.end(by, keys, tickets);
                     self.settle_new_key(*key, true);
                 }
             }
@@ -168,7 +192,7 @@ impl Model {
                         .any(|one| one.topic.is_none() && one.by.person == by.person);
                 if !is_raced && self.has_witness(topic, by.person) {
                     let keys = keys.iter().copied().filter(|key| self.can_use(by, *key));
-                    self.end(&keys.collect::<Vec<_>>(), &[]);
+                    self.end(by, &keys.collect::<Vec<_>>(), &[]);
                 }
             }
             _ => {}
@@ -184,16 +208,26 @@ impl Model {
         }
     }
 
-    fn end(&mut self, keys: &[KeyId], tickets: &[u32]) {
+    /// Whether a third device may be in the topic, and none has certainly answered the removal of `person`.
+    fn may_postpone_revoke(&self, by: Device, topic: Topic, person: Person) -> bool {
+        let others = || {
+            let devices = self.devices.keys().copied();
+            devices.filter(|one| *one != by && one.person != person)
+        };
+        others().any(|one| self.may_read(one, topic))
+            && !others().any(|one| self.is_current(one, topic))
+    }
+
+    /// A kept ticket ends only if its maker has certainly heard what `by` has done.
+    fn end(&mut self, by: Device, keys: &[KeyId], tickets: &[u32]) {
         for key in keys {
             self.keys[*key].validity = Ended;
         }
-        for (_, ticket) in self
-            .tickets
-            .iter_mut()
-            .filter(|(id, _)| tickets.contains(id))
-        {
-            ticket.validity = Ended;
+        for id in tickets {
+            let ticket = &self.tickets[id];
+            if !ticket.is_kept || ticket.by == by || self.is_current(ticket.by, ticket.topic) {
+                self.tickets.entry(*id).and_modify(|it| it.validity = Ended);
+            }
         }
     }
 

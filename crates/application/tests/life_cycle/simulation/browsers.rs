@@ -86,7 +86,9 @@ impl Simulation {
             let topic = self.model.tickets[ticket].topic;
             let invite = self.tickets[ticket].invite;
             let roster = after.roster(self.ids[topic], &self.statements);
-            if roster.is_some_and(|roster| roster.is_open(invite, self.world.now_at(device))) {
+            if roster.is_some_and(|roster| roster.is_open(invite, self.world.now_at(device)))
+                || self.is_kept_open(*ticket).await
+            {
                 open.insert(topic);
             }
             let roster = before.roster(self.ids[topic], &self.statements);

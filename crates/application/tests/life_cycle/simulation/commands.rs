@@ -10,7 +10,7 @@ use tokio::{task::yield_now, time::timeout};
 
 use super::*;
 use crate::{
-    acts::{Command, FAKE_TOPIC, Mode},
+    acts::{Command, FAKE_TOPIC, MailboxChoice, Mode},
     model::Verdict,
     world::topic_name,
 };
@@ -96,6 +96,9 @@ impl Simulation {
             Command::Accept(ticket) | Command::Force(ticket) => {
                 self.tickets.contains_key(&ticket)
                     && !(state.is_stolen && self.is_kept_from_thieves(ticket))
+            }
+            Command::AcceptFrom(ticket, poser) => {
+                self.admissions.is_kept(ticket) && self.world.machines.contains_key(&poser)
             }
             Command::Share(_, ticket) => {
                 self.tickets.contains_key(&ticket) && !self.is_kept_from_thieves(ticket)
@@ -185,6 +188,10 @@ impl Simulation {
         if let Command::InvitePerson(topic, person) = command {
             self.record_personal_invite(device, topic, person);
         }
+        let spared = match command {
+            Command::Remove(topic, person) => self.find_spared(device, topic, person),
+            _ => None,
+        };
         if let Mode::Crash(writes) = mode {
             store.crash_after(writes);
         }
@@ -241,6 +248,9 @@ impl Simulation {
         self.tell_model(device, command, answer.ok().filter(|_| !is_crash), &disk)
             .await;
         self.record_report(device, &after);
+        if let (Command::Remove(topic, person), Some(before)) = (command, spared) {
+            self.check_others_are_spared(topic, person, &before).await?;
+        }
         if !is_crash {
             self.check_heard(device).await?;
         }
@@ -406,13 +416,7 @@ impl Simulation {
                 } else {
                     client.invite(topic, once, until).await?
                 };
-                let parsed = roster::Ticket::parse(&made.ticket, true).expect("a ticket");
-                let made = Ticket {
-                    invite: parsed.secret.key(),
-                    text: made.ticket,
-                    words: made.words,
-                };
-                self.tickets.insert(ticket, made);
+                self.record_ticket(device, ticket, made).await;
             }
             Command::Revoke(destination) => {
                 let topic = self.id_of(device, destination).await?;
@@ -439,6 +443,10 @@ impl Simulation {
             }
             Command::Accept(ticket) | Command::Use(ticket) => {
                 client.accept(&self.tickets[&ticket].text).await?;
+            }
+            Command::AcceptFrom(ticket, poser) => {
+                self.accept_from_poser(device, client, ticket, poser)
+                    .await?;
             }
             Command::Force(ticket) => {
                 self.meetings.forgers.insert(device);
@@ -479,6 +487,10 @@ impl Simulation {
                     .await?;
             }
             Command::Post(topic) | Command::PostLong(topic, _) => {
+                if self.standing(device, self.ids[topic]).await == Some(Standing::Waiting) {
+                    let post = self.post_while_waiting(device, client, topic).await?;
+                    return Ok(post.map_or(Answer::Nothing, Answer::Event));
+                }
                 // The terminal joins what it is told to post to. That must never be a public topic.
                 let is_named = self.named.contains(&(device, self.ids[topic]));
                 let topic = if is_named && !self.moves.may_rename(topic) {
@@ -673,9 +685,21 @@ impl Simulation {
             ) if self.tickets.contains_key(&ticket) => {
                 let ends_at = (days > 0).then(|| now + days * 24 * 60 - 1);
                 self.model.invite(by, topic, ticket, once, ends_at);
+                if self.admissions.is_kept(ticket) {
+                    self.model.keep_invite(ticket);
+                }
             }
-            (Command::Accept(ticket) | Command::Use(ticket) | Command::Force(ticket), _) => {
+            (Command::Mailbox(_, MailboxChoice::Drop(_)), _) => self.model.doubt_kept_invites(by),
+            (
+                Command::Accept(ticket)
+                | Command::Use(ticket)
+                | Command::Force(ticket)
+                | Command::AcceptFrom(ticket, _),
+                _,
+            ) => {
                 let id = self.ids[self.model.tickets[&ticket].topic];
+                self.admissions
+                    .record_acceptance(by, id, is_complete.then_some(ticket));
                 let said = self.standing(by, id).await.filter(|_| is_complete);
                 self.model.accept(by, ticket, earliest, said);
             }
@@ -777,6 +801,9 @@ impl Simulation {
         let fault = kind
             .is_none()
             .then(|| faults[self.trace.len() % faults.len()]);
+        if offered == DeviceKind::Full {
+            self.inherit_consents(guest, host);
+        }
         let before = self.read_disk(host).await;
         let [paired, hosted] = self.world.pair(client, &offer, guest, fault).await;
         sleep(PATIENCE).await;

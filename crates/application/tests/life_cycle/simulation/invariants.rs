@@ -10,7 +10,7 @@ const PROBE_STEP: Duration = Duration::from_secs(15);
 const PROBE_STEPS: u32 = 8;
 
 impl Simulation {
-    /// Invariants 1, 2, 3, 8 to 10, 12, 18, 23, 25 to 27, 36 to 39, 42, 43, 45 and 46, which hold after every act.
+    /// Invariants 1, 2, 3, 8 to 10, 12, 18, 23, 25 to 27, 36 to 39, 42, 43, 45, 46, 48, 49 and 51, which hold after every act.
     pub(super) async fn check_disks(&mut self) -> Checked {
         self.check_files_exist()?;
         self.record_copies();
@@ -38,6 +38,8 @@ impl Simulation {
         self.disks_read_at = Instant::now();
         self.check_recreated_topics()?;
         self.check_promise()?;
+        self.check_admissions(&earlier)?;
+        self.follow_unsent(&earlier)?;
         for &device in &devices {
             self.follow_returns(device)?;
             self.check_new_files_were_given(device, &earlier)?;
@@ -133,7 +135,7 @@ impl Simulation {
         Ok(())
     }
 
-    /// Invariants 2, 4, 5, 9, 11, 13, 14, 17, 19 to 22 and 41 after a settle.
+    /// Invariants 2, 4, 5, 9, 11, 13, 14, 17, 19 to 22, 41 and 51 after a settle.
     pub(super) async fn check_settled(&mut self) -> Checked {
         for topic in Vec::from_iter(self.ids.keys().copied()) {
             for device in self.world.devices() {
@@ -149,6 +151,7 @@ impl Simulation {
             }
         }
         self.check_moves().await?;
+        self.check_unsent_are_posted()?;
         let mut posts = Vec::new();
         for index in 0..self.meetings.groups.len() {
             posts.push(self.post_to_group(index).await?);

@@ -85,8 +85,8 @@ impl Simulation {
         self.mailboxes.consents.extend(consents);
     }
 
-    /// A backup has the choices of the device that made it.
-    pub(super) fn restore_consents(&mut self, device: Device, maker: Device) {
+    /// A backup has the choices of the device that made it, and a full pairing passes them on.
+    pub(super) fn inherit_consents(&mut self, device: Device, maker: Device) {
         let consents = self.mailboxes.consents.iter();
         let relays = consents.filter_map(|(by, relay)| (*by == maker).then_some(*relay));
         self.record_consent(device, &Vec::from_iter(relays));

@@ -63,10 +63,15 @@ impl Simulation {
             for ticket in self.earlier_tickets[&thief].clone() {
                 let roster = self.disks[&device].roster(topic, &self.statements);
                 let is_known = roster.is_some_and(|it| it.has_invite(self.tickets[&ticket].invite));
-                if !is_known || !self.has_read_ticket(thief, ticket) {
+                let name = self.model.tickets[&ticket].topic;
+                let is_kept = self.admissions.is_kept(ticket) && self.ids[name] == topic;
+                if !(is_known || is_kept) || !self.has_read_ticket(thief, ticket) {
                     continue;
                 }
                 self.step(format!("{thief} use {ticket}")).await?;
+                if is_kept {
+                    self.step(format!("{thief} mailbox {name} accept")).await?;
+                }
                 let roster = self.disks[&device].roster(topic, &self.statements);
                 ensure!(
                     24,

@@ -173,7 +173,12 @@ impl Simulation {
 
     /// The devices of which a topic must warn: another person's that has a place there and was removed elsewhere,
     /// or an own one that has a place or a key.
-    fn list_lost_readers(&self, by: Device, topic: TopicId, disk: &Disk) -> BTreeSet<Device> {
+    pub(super) fn list_lost_readers(
+        &self,
+        by: Device,
+        topic: TopicId,
+        disk: &Disk,
+    ) -> BTreeSet<Device> {
         let Some(roster) = disk.roster(topic, &self.statements) else {
             return BTreeSet::new();
         };

@@ -41,7 +41,7 @@ impl Simulation {
         ensure!(5, restored.is_ok(), "the restore failed: {restored:?}");
         let (made_at, removed) = restored.expect("it was checked");
         self.model.restore(device, id);
-        self.restore_consents(device, self.model.backups[&id].0);
+        self.inherit_consents(device, self.model.backups[&id].0);
         for peer in removed {
             let lost = self.world.device_at(peer).expect("it was named");
             self.record_removal(device, lost, true);

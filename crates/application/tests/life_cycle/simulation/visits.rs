@@ -8,7 +8,7 @@ use std::{collections::btree_map::Entry, rc::Rc};
 use kukuri_application::views::{DeliveryView, MailboxPause, MailboxRelayState, MailboxView};
 use kukuri_domain::mailbox::HEAD;
 
-use super::*;
+use super::{admissions::Wait, *};
 use crate::{
     acts::{Mode, Mood, RELAYS, Relay},
     relays::{Sent, relay_at},
@@ -36,6 +36,10 @@ struct Shown {
     /// Of the topics that it is in.
     mailboxes: BTreeMap<TopicId, MailboxView>,
     deliveries: BTreeMap<(TopicId, EventId), DeliveryView>,
+    /// Of the topics to which it waits to be let in.
+    waits: BTreeMap<TopicId, Wait>,
+    /// The kept tickets that it lists as open.
+    open_tickets: BTreeSet<u32>,
 }
 
 pub(super) struct Deposit {
@@ -92,6 +96,12 @@ impl Visits {
         self.shown.get(&device)?.deliveries.get(&(topic, post))
     }
 
+    /// Whether the device said then that its request to join is in the mailbox.
+    pub(super) fn has_requested(&self, device: Device, topic: TopicId) -> bool {
+        let wait = self.shown.get(&device).and_then(|it| it.waits.get(&topic));
+        wait.is_some_and(|it| it.joining.is_in_mailbox)
+    }
+
     pub(super) fn has_dot(&self, device: Device, topic: TopicId, post: EventId) -> bool {
         self.delivery(device, topic, post)
             .is_some_and(|delivery| delivery.is_in_mailbox)
@@ -124,6 +134,10 @@ impl Simulation {
             return Ok(Outcome::Done);
         }
 
+        for (topic, wait) in &shown.waits {
+            self.check_wait(device, *topic, wait)?;
+        }
+        let open_tickets = shown.open_tickets.clone();
         let pauses = Vec::from_iter(shown.mailboxes.iter().map(|(id, view)| (*id, view.pause)));
         for (topic, view) in &shown.mailboxes {
             self.record_uses(device, *topic, view);
@@ -145,6 +159,9 @@ impl Simulation {
                 away_since,
             };
             self.check_reading(&visit)?;
+            if pause.is_none() {
+                self.check_requests_are_answered(&visit, &open_tickets)?;
+            }
             self.check_swept(&visit)?;
             self.check_told(&visit)?;
             self.record_deposits(&visit);
@@ -163,12 +180,17 @@ impl Simulation {
             }
             let mut shown = Shown::default();
             for view in self.topics(device).await {
+                let mailbox = view.mailbox.map(|it| *it).unwrap_or_default();
                 if view.standing == Some(Standing::In) {
-                    let mailbox = view.mailbox.map(|it| *it).unwrap_or_default();
                     shown.mailboxes.insert(view.id, mailbox);
+                } else if let Some(joining) = view.joining.filter(|it| it.is_kept) {
+                    let joining = *joining;
+                    shown.waits.insert(view.id, Wait { joining, mailbox });
                 }
             }
-            let mut relays = shown.mailboxes.values().flat_map(|view| &view.relays);
+            let waiting = shown.waits.values().map(|it| &it.mailbox);
+            let mailboxes = shown.mailboxes.values().chain(waiting);
+            let mut relays = mailboxes.flat_map(|view| &view.relays);
             let is_busy = relays.any(|relay| {
                 use MailboxRelayState::{Clearing, Reading, Sending};
                 matches!(relay.state, Reading | Sending | Clearing)
@@ -179,7 +201,9 @@ impl Simulation {
                 continue;
             }
             self.add_deliveries(device, &mut shown).await;
-            let state = Some((self.world.relays.count_sent(), self.read_disk(device).await));
+            shown.open_tickets = self.list_open_kept(device).await;
+            let sent = self.world.relays.count_sent() + self.world.relays.count_requests();
+            let state = Some((sent, self.read_disk(device).await));
             if state == last {
                 return Ok(Some(shown));
             }
@@ -279,7 +303,7 @@ impl Simulation {
     }
 
     /// The deposits of others at these relays that are less than three weeks old, each with its writer's log.
-    fn list_deposits(
+    pub(super) fn list_deposits(
         &self,
         reader: Device,
         topic: TopicId,
@@ -320,6 +344,7 @@ impl Simulation {
                 removed.retain(|out| !visit.roster.state.has_place(peers[out]));
                 self.check_removals_came_first(visit, by, &removed)?;
                 self.check_deletions_came_first(visit, by, deposit)?;
+                self.check_admitted_after_reading(visit, by, &roster)?;
             }
             self.check_collected(visit, by, deposit)?;
         }

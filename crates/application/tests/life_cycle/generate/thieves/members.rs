@@ -3,6 +3,8 @@
 //! Ken obeys every line of his checklist. Oma's phone may stay away for 31 days, and at the end the thief tries every
 //! ticket that he has. Ken may have a further computer that is off, a dead one, and a browser whose session the thief
 //! gets. The thief may give a decoy the name of the stolen device.
+//!
+//! With a mailbox, kept tickets stand in posts too. The thief leaves requests by them, before and after the report.
 
 use super::*;
 
@@ -40,9 +42,14 @@ const VICTIMS: [Victim; 5] = [
 
 impl Plan {
     /// Consecutive values of `turn` go through the kinds of victims.
-    pub(super) fn rob_member(&mut self, turn: u64) {
+    pub(super) fn rob_member(&mut self, turn: u64, has_mailbox: bool) {
         let victim = VICTIMS[usize::try_from(turn % 5).expect("it is small")];
         self.prepare_victim(victim);
+        if has_mailbox {
+            self.add("mika.laptop mailbox family add one; wait 1");
+            self.add("ken.laptop mailbox family accept; oma.laptop mailbox family accept");
+            self.share_kept_tickets("family");
+        }
         self.thieves = vec![self.stolen.to_owned()];
         self.maybe(50, "oma.phone away");
         let has_office = self.add_own_devices();
@@ -84,6 +91,42 @@ impl Plan {
         self.invite_profile();
         self.join_as_victim();
         self.add("settle");
+    }
+
+    /// Ken's limited phone is stolen. It was never in the family's topic, and has read kept tickets to it in the club.
+    pub(super) fn rob_outsider(&mut self) {
+        self.add("mika.laptop create club; mika.laptop invite club 1 once 7; ken.laptop accept 1");
+        self.add("mika.laptop create family; mika.laptop mailbox family add one");
+        self.add("ken.laptop pair server full; wait 1; ken.server stop");
+        self.add("mika.laptop invite family 2 once 7; ken.laptop accept 2; ken.laptop stop");
+        self.add("ken.server start; ken.server pair phone limited; wait 1");
+        self.share_kept_tickets("club");
+        self.stolen = "ken.phone";
+        self.reporter = "ken.server";
+        self.thieves = vec![self.stolen.to_owned()];
+        self.add("ken.phone stolen");
+        if self.chance(50) {
+            self.invite_profile();
+        }
+        self.add("ken.server remove-device phone; wait 1");
+        if self.chance(50) {
+            self.invite_profile();
+        }
+        self.add("recover");
+        self.invite_profile();
+        self.join_as_victim();
+        self.add("settle");
+    }
+
+    /// Mika posts two kept tickets to the family's topic, in the topic `place`.
+    fn share_kept_tickets(&mut self, place: &str) {
+        for days in [0, 7] {
+            let ticket = self.next_number();
+            self.kept_tickets.push(ticket);
+            self.add(format!(
+                "mika.laptop invite family {ticket} once {days}; mika.laptop share {place} {ticket}"
+            ));
+        }
     }
 
     fn prepare_victim(&mut self, victim: Victim) {
@@ -160,8 +203,22 @@ impl Plan {
         self.try_ticket(&device);
     }
 
-    /// The device accepts an invite of the thief's own or the posted one, at any clock.
+    /// The device leaves a request by a kept ticket, often while Mika is off.
+    fn leave_request(&mut self, device: &str) {
+        let ticket = self.pick(&self.kept_tickets.clone());
+        self.maybe(60, "mika.laptop stop");
+        self.add(format!(
+            "{device} accept {ticket}; {device} mailbox family accept"
+        ));
+        self.maybe(50, format!("{device} visit"));
+        self.maybe(50, "mika.laptop start");
+    }
+
+    /// The device accepts an invite of the thief's own or a posted one, at any clock.
     fn try_ticket(&mut self, device: &str) {
+        if !self.kept_tickets.is_empty() && self.chance(70) {
+            return self.leave_request(device);
+        }
         let mut ticket = POSTED_TICKET;
         if self.chance(50) {
             ticket = self.next_number();
