@@ -46,6 +46,8 @@ impl Membership {
             return Done::Stored;
         }
         if self.is_in() {
+            // The leave carries a removal to the others, and nobody would write its `Revoke` afterwards.
+            self.finish_removals(now);
             self.end_places(&self.places_by_held_keys(), now);
             // Do not broadcast the leave. A member who heard it by gossip would refuse this device,
             // which could then never learn that it was heard. The neighbours get it over a stream

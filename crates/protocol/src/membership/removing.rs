@@ -3,7 +3,7 @@
 //! A removal also revokes all invites, because an old one could bring the person back. But that `Revoke` shuts out
 //! every newcomer whose `Join` it does not know. So if no other device has given its log, the `Revoke` is *postponed*
 //! (ADR 0133). The whole removal then runs again as soon as a device has given its log, the mailbox was read, the
-//! removed person connects, or the user invites. This device must never admit anybody meanwhile.
+//! removed person connects, or the user invites or leaves. This device must never admit anybody meanwhile.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
