@@ -237,8 +237,8 @@ impl Recovery {
 
     /// Whether another device may hold a kept invite that the thief of one of the `stolen` devices has read.
     ///
-    /// A removal ends the kept invites. For a device that was never in the topic there is none, so only a revocation
-    /// of all invites from after the report does.
+    /// The removal of a device ends the kept invites from before it. That is not enough if the device was not in the
+    /// topic, or if the thief could read on in a browser. Then only a later revocation of all invites ends them.
     fn may_have_unseen_invites(
         &self,
         record: &Record,
@@ -246,11 +246,18 @@ impl Recovery {
         stolen: &[DeviceId],
     ) -> bool {
         let roster = &topic.roster;
-        let outside = stolen
-            .iter()
-            .filter(|it| list_removals(&topic.own, **it).is_empty());
-        let reported_at = outside.map(|it| record.removed[it].at.secs()).max();
-        let (Some(reported_at), Some(log)) = (reported_at, &roster.log) else {
+        let find_read_until = |device: &DeviceId| {
+            // A statement that only reports the loss takes nobody out, and so ends no invite.
+            let mut removals = topic.own.removals();
+            let was_in =
+                removals.any(|(key, it)| it.device == *device && key.added.contains_key(device));
+            let reported_at =
+                record.new_keys_since(self.devices.me(), *device, &record.removed[device]);
+            let elsewhere = (!was_in).then_some(reported_at.secs());
+            elsewhere.max(find_browsers_end(record, *device))
+        };
+        let read_until = stolen.iter().filter_map(find_read_until).max();
+        let (Some(read_until), Some(log)) = (read_until, &roster.log) else {
             return false;
         };
         let is_admin =
@@ -264,7 +271,7 @@ impl Recovery {
                 && roster
                     .written_at
                     .get(&one.id())
-                    .is_some_and(|at| at.secs() >= reported_at)
+                    .is_some_and(|at| at.secs() >= read_until)
         });
         // Two people make no invites. Only a simulation switches the safeguard off.
         let is_talk = log.statements().any(
@@ -430,9 +437,7 @@ fn count_exposed_invites(record: &Record, topic: &PrivateTopic, stolen: &[Device
             read_until = read_until.max(Some(record.removed[device].at.secs()));
         }
         takings.extend(removals);
-        // He may also have read or made an invite in a browser, until the device that served it heard of the theft.
-        let check = record.thefts.get(device).and_then(|it| it.check.as_ref());
-        read_until = read_until.max(check.and_then(|it| Some(it.browsers_until?.secs() + 1)));
+        read_until = read_until.max(find_browsers_end(record, *device));
     }
     let is_exposed = |invite: &&EventId| {
         let is_earlier = |at: &UnixMs| read_until.is_some_and(|until| at.secs() < until);
@@ -440,6 +445,13 @@ fn count_exposed_invites(record: &Record, topic: &PrivateTopic, stolen: &[Device
             || !takings.is_subset(&log.history(**invite))
     };
     roster.state.open_invites.iter().filter(is_exposed).count()
+}
+
+/// The first second in which the thief of `device` had no browser. He may have read or made an invite in one, until
+/// the device that served it heard of the theft.
+fn find_browsers_end(record: &Record, device: DeviceId) -> Option<u64> {
+    let check = record.thefts.get(&device)?.check.as_ref()?;
+    Some(check.browsers_until?.secs() + 1)
 }
 
 /// Lists the statements by which the user's member keys have removed `device`.
