@@ -5,11 +5,12 @@
 
 use std::{
     ffi::{CStr, CString},
-    sync::{Arc, Mutex, PoisonError},
+    sync::Arc,
     time::Duration,
 };
 
 use gtk::prelude::*;
+use parking_lot::Mutex;
 use tauri::WebviewWindow;
 use zbus::{Connection, connection, interface};
 
@@ -28,12 +29,12 @@ pub struct Activation {
 impl Activation {
     /// Keeps a token in place of the last one.
     pub fn provide(&self, token: String) {
-        *self.token.lock().unwrap_or_else(PoisonError::into_inner) = Some(token);
+        *self.token.lock() = Some(token);
     }
 
     /// Shows and raises the window with the token. Returns false if there is none.
     pub fn present(&self, window: &WebviewWindow) -> bool {
-        let mut token = self.token.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut token = self.token.lock();
         let Some(token) = token.take().and_then(|token| CString::new(token).ok()) else {
             return false;
         };

@@ -108,7 +108,7 @@ pub struct App {
     /// Whether the page has yet to answer the question before closing.
     is_asking: AtomicBool,
     /// The progress of a restore or a pairing at the first start.
-    setup: std::sync::Mutex<Progress>,
+    setup: parking_lot::Mutex<Progress>,
     /// The backup from which the profile is to come.
     restore: Mutex<Option<Restore>>,
 }
@@ -159,7 +159,7 @@ impl App {
             is_erased: AtomicBool::new(false),
             starts_over: AtomicBool::new(false),
             is_asking: AtomicBool::new(false),
-            setup: std::sync::Mutex::default(),
+            setup: parking_lot::Mutex::default(),
             restore: Mutex::default(),
         }
     }

@@ -3,15 +3,13 @@
 //! Owns the passphrase that was typed into the window, for as long as the program runs. Must never
 //! show it or hand it back to the window.
 
-use std::{
-    path::Path,
-    sync::{Mutex, MutexGuard, PoisonError},
-};
+use std::path::Path;
 
 use async_trait::async_trait;
 use kukuri_infra_keyring::{Passphrase, PassphraseSource};
 use kukuri_node::Failure;
 use kukuri_wiring::{Person, Reason};
+use parking_lot::Mutex;
 
 /// The person at the window.
 #[derive(Debug, Default)]
@@ -22,16 +20,12 @@ pub struct AtWindow {
 impl AtWindow {
     /// Takes the passphrase of the profile's vault, or forgets it.
     pub fn type_passphrase(&self, passphrase: Option<Passphrase>) {
-        *self.typed() = passphrase;
+        *self.typed.lock() = passphrase;
     }
 
     /// Whether a passphrase was typed.
     pub fn has_typed(&self) -> bool {
-        self.typed().is_some()
-    }
-
-    fn typed(&self) -> MutexGuard<'_, Option<Passphrase>> {
-        self.typed.lock().unwrap_or_else(PoisonError::into_inner)
+        self.typed.lock().is_some()
     }
 }
 
@@ -43,7 +37,7 @@ impl Person for AtWindow {
     }
 
     fn passphrase(&self, _: &Path, _: Reason) -> PassphraseSource {
-        match self.typed().clone() {
+        match self.typed.lock().clone() {
             Some(passphrase) => PassphraseSource::Given(passphrase),
             None => PassphraseSource::Nobody,
         }

@@ -10,7 +10,7 @@ use std::{
     fs,
     io::{self, Write as _},
     path::{Path, PathBuf},
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    sync::Arc,
 };
 
 use kukuri_application::{
@@ -29,6 +29,7 @@ use kukuri_domain::{
     limits::{PICTURE_BYTES_MAX, POST_FILES_MAX},
 };
 use kukuri_node::{Client, Failure, failure::not_written, home::create_new_private};
+use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use tempfile::TempDir;
 
@@ -183,7 +184,7 @@ impl DraftFiles {
 
     /// The same list, with numbers above this one. A page that outlives the list must not name a file of the next.
     pub fn numbered_after(self, number: u64) -> Self {
-        self.list().last_number = number;
+        self.list.lock().last_number = number;
         self
     }
 
@@ -230,7 +231,7 @@ impl DraftFiles {
 
     /// Removes a file from the list, if it is there.
     pub fn detach(&self, n: u64) {
-        let mut list = self.list();
+        let mut list = self.list.lock();
         if let Some(source) = list.files.remove(&n)
             && self.is_saved
         {
@@ -241,12 +242,12 @@ impl DraftFiles {
 
     /// Whether the list has a file of this number.
     pub fn contains(&self, n: u64) -> bool {
-        self.list().files.contains_key(&n)
+        self.list.lock().files.contains_key(&n)
     }
 
     /// Removes the oldest file if the list is full. A page that was closed never detaches its files.
     pub fn make_room(&self) {
-        let mut list = self.list();
+        let mut list = self.list.lock();
         if list.files.len() >= FILES_MAX {
             list.files.pop_first();
         }
@@ -351,7 +352,7 @@ impl DraftFiles {
     }
 
     fn source(&self, n: u64) -> Result<Arc<Source>, AppError> {
-        let source = self.list().files.get(&n).cloned();
+        let source = self.list.lock().files.get(&n).cloned();
         source.ok_or_else(|| AppError::of(FrontEndProblem::DraftFileGone))
     }
 
@@ -382,7 +383,7 @@ impl DraftFiles {
     pub async fn add(&self, client: &Client, mut source: Source) -> Result<DraftFile, AppError> {
         let file = client.inspect_file(path_text(&source.path)?, true).await;
         let file = file.map_err(|failure| AppError::from(failure).without_path(&source.path))?;
-        let mut list = self.list();
+        let mut list = self.list.lock();
         if list.files.len() >= FILES_MAX {
             let limit = FILES_MAX;
             return Err(AppError::of(FrontEndProblem::DraftsFull { limit }));
@@ -409,10 +410,6 @@ impl DraftFiles {
     fn save(&self, list: &List) {
         let paths = list.files.iter().map(|(n, it)| (*n, it.path.as_path()));
         saved::save(&self.folder, &paths.collect());
-    }
-
-    fn list(&self) -> MutexGuard<'_, List> {
-        self.list.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

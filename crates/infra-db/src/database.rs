@@ -5,7 +5,7 @@
 
 use std::{
     path::Path,
-    sync::{Arc, Mutex, OnceLock, atomic::AtomicU64},
+    sync::{Arc, OnceLock, atomic::AtomicU64},
 };
 
 use kukuri_domain::{AuthorId, TopicId, UnixMs};
@@ -13,6 +13,7 @@ use kukuri_ports::{
     Clock, StoreError,
     meters::{TimeMeter, Times},
 };
+use parking_lot::Mutex;
 use rusqlite::{Connection, Row, TransactionBehavior};
 use tokio::{sync::oneshot, task::spawn_blocking};
 
@@ -225,11 +226,7 @@ impl Database {
 
     /// Hands a change to the writer and waits until it is committed.
     pub(crate) async fn write(&self, write: Write) -> Result<Written, StoreError> {
-        let intake = match &*self
-            .write_access
-            .lock()
-            .expect("no holder of the lock panics")
-        {
+        let intake = match &*self.write_access.lock() {
             WriteAccess::Open(intake) => intake.clone(),
             WriteAccess::ReadOnly => {
                 return Err(StoreError::ReadOnly("opened for reading only".into()));
@@ -244,8 +241,7 @@ impl Database {
 
     /// Tells the writer who the user is, if there is a writer.
     pub(crate) fn tell_user(&self, user: AuthorId) {
-        let write_access = self.write_access.lock();
-        if let WriteAccess::Open(intake) = &*write_access.expect("no holder of the lock panics") {
+        if let WriteAccess::Open(intake) = &*self.write_access.lock() {
             intake.tell_user(user);
         }
     }
@@ -280,13 +276,7 @@ impl Database {
     /// Commits the queued writes, checkpoints the log and closes the database. Calls that come
     /// later fail with [`StoreError::Closed`].
     pub(crate) async fn shut(&self) -> Result<(), StoreError> {
-        let write_access = {
-            let mut write_access = self
-                .write_access
-                .lock()
-                .expect("no holder of the lock panics");
-            std::mem::replace(&mut *write_access, WriteAccess::Closed)
-        };
+        let write_access = std::mem::replace(&mut *self.write_access.lock(), WriteAccess::Closed);
         let mut writer = self.writer.lock().await;
         // First the readers: a query in progress would keep the log from being emptied, and a
         // reader that is the last to close would leave the empty log behind.

@@ -3,13 +3,11 @@
 //! Tracks whether each limited topic is full. The writer checks before every transaction, so a
 //! topic exceeds a limit by one transaction at most. Must never refuse the user's own events.
 
-use std::{
-    collections::HashMap,
-    sync::{Mutex, MutexGuard, PoisonError},
-};
+use std::collections::HashMap;
 
 use kukuri_domain::{AuthorId, TopicId, VerifiedEvent};
 use kukuri_ports::{Limits, StoreError};
+use parking_lot::Mutex;
 use rusqlite::{Connection, Row};
 use tokio::sync::watch;
 
@@ -62,12 +60,12 @@ impl TopicLimits {
             ceiling,
             is_full,
         };
-        self.topics().insert(topic, limited);
+        self.0.lock().insert(topic, limited);
         receiver
     }
 
     pub(crate) fn has(&self, topic: TopicId) -> bool {
-        self.topics().contains_key(&topic)
+        self.0.lock().contains_key(&topic)
     }
 
     /// Removes from a peer's `events` those that the topic's limits refuse.
@@ -81,7 +79,7 @@ impl TopicLimits {
         events: &mut Vec<VerifiedEvent>,
         user: Option<AuthorId>,
     ) -> Result<(), StoreError> {
-        let Some((limits, ceiling)) = self.topics().get(&topic).map(|it| (it.limits, it.ceiling))
+        let Some((limits, ceiling)) = self.0.lock().get(&topic).map(|it| (it.limits, it.ceiling))
         else {
             return Ok(());
         };
@@ -99,14 +97,10 @@ impl TopicLimits {
 
     /// Reports whether a topic is full, after a commit.
     pub(crate) fn record(&self, topic: TopicId, sizes: &Sizes) {
-        if let Some(it) = self.topics().get(&topic) {
+        if let Some(it) = self.0.lock().get(&topic) {
             let is_full = it.limits.is_full(it.ceiling, sizes.current_bytes);
             it.is_full
                 .send_if_modified(|was| std::mem::replace(was, is_full) != is_full);
         }
-    }
-
-    fn topics(&self) -> MutexGuard<'_, HashMap<TopicId, Limited>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

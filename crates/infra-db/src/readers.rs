@@ -6,10 +6,11 @@
 
 use std::{
     path::{Path, PathBuf},
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    sync::Arc,
 };
 
 use kukuri_ports::StoreError;
+use parking_lot::Mutex;
 use rusqlite::Connection;
 use tokio::sync::Semaphore;
 
@@ -40,7 +41,7 @@ struct File {
 impl File {
     fn take(&self) -> rusqlite::Result<Connection> {
         // A separate statement, so that the lock is released before a new connection is opened.
-        let idle = self.idle().pop();
+        let idle = self.idle.lock().pop();
         if let Some(conn) = idle {
             return Ok(conn);
         }
@@ -53,10 +54,6 @@ impl File {
             conn.execute_batch(tables)?;
         }
         Ok(conn)
-    }
-
-    fn idle(&self) -> MutexGuard<'_, Vec<Connection>> {
-        self.idle.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -90,7 +87,7 @@ impl Readers {
         let reading = self.threads.run(move || {
             let conn = file.take()?;
             let found = read(&conn);
-            file.idle().push(conn);
+            file.idle.lock().push(conn);
             // Release the permit last: `close` waits for it, and expects the connection back in the
             // pool.
             drop(room);
@@ -125,7 +122,7 @@ impl Readers {
         // closed.
         if let Ok(_all) = self.room.acquire_many(THREADS as u32).await {
             self.room.close();
-            self.file.idle().clear();
+            self.file.idle.lock().clear();
         }
     }
 }
@@ -169,7 +166,7 @@ mod tests {
         closing.await;
         assert!(matches!(readers.read(one).await, Err(StoreError::Closed)));
         assert!(matches!(readers.check_open(), Err(StoreError::Closed)));
-        assert!(readers.file.idle().is_empty());
+        assert!(readers.file.idle.lock().is_empty());
         // Closing them again does nothing.
         readers.close().await;
     }
@@ -181,7 +178,7 @@ mod tests {
         let failed = readers.read(|conn| conn.execute_batch("SELECT nothing"));
         assert!(matches!(failed.await, Err(StoreError::Other(_))));
         assert_eq!(readers.read(one).await.expect("a number"), 1);
-        assert_eq!(readers.file.idle().len(), 1);
+        assert_eq!(readers.file.idle.lock().len(), 1);
     }
 
     #[tokio::test]

@@ -3,13 +3,11 @@
 //! A topic's set is read from the file on first use, follows every later commit, and is dropped
 //! when the topic is left. It must never show an uncommitted event, nor miss a committed one.
 
-use std::{
-    collections::HashMap,
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
-};
+use std::{collections::HashMap, sync::Arc};
 
 use kukuri_domain::{TopicId, UnixMs, event::membership::Member};
 use kukuri_ports::{Clock, StoreError, sync_set::SyncSet};
+use parking_lot::Mutex;
 use rusqlite::{Connection, params};
 use tokio::sync::watch;
 
@@ -62,7 +60,7 @@ impl SyncSets {
             return;
         }
         let now = self.clock.now().unix;
-        let mut topics = self.topics();
+        let mut topics = self.topics.lock();
         for change in changes {
             match topics.get_mut(&change.topic) {
                 Some(Slot::Reading(kept)) => kept.push(*change),
@@ -74,34 +72,31 @@ impl SyncSets {
 
     /// A topic's horizon.
     pub(crate) fn horizon(&self, topic: &TopicId) -> UnixMs {
-        let horizons = self.horizons();
+        let horizons = self.horizons.lock();
         horizons.get(topic).map_or(UnixMs(0), |at| *at.borrow())
     }
 
     /// Subscribes to a topic's horizon.
     pub(crate) fn watch_horizon(&self, topic: TopicId) -> watch::Receiver<UnixMs> {
-        self.horizons().entry(topic).or_default().subscribe()
+        self.horizons.lock().entry(topic).or_default().subscribe()
     }
 
     /// Applies a horizon that has been committed to the file.
     pub(crate) fn forget_before(&self, topic: TopicId, horizon: UnixMs) {
         // Update the set first, because subscribers read it when they see the new horizon.
-        if let Some(Slot::Ready(set)) = self.topics().get_mut(&topic) {
+        if let Some(Slot::Ready(set)) = self.topics.lock().get_mut(&topic) {
             set.forget_before(horizon);
         }
-        self.horizons()
+        self.horizons
+            .lock()
             .entry(topic)
             .or_default()
             .send_replace(horizon);
     }
 
-    fn horizons(&self) -> MutexGuard<'_, HashMap<TopicId, watch::Sender<UnixMs>>> {
-        self.horizons.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Frees the set of a topic that was left, also one that is only being read.
     pub(crate) fn forget(&self, topic: TopicId) {
-        self.topics().remove(&topic);
+        self.topics.lock().remove(&topic);
     }
 
     /// Builds a topic's set from the members that were read, and applies the buffered changes. Does
@@ -109,7 +104,7 @@ impl SyncSets {
     fn put(&self, topic: TopicId, members: Vec<Member>) {
         let now = self.clock.now().unix;
         let mut set = SyncSet::new(members, now);
-        let mut topics = self.topics();
+        let mut topics = self.topics.lock();
         set.forget_before(self.horizon(&topic));
         if let Some(slot) = topics.get_mut(&topic)
             && let Slot::Reading(kept) = slot
@@ -119,13 +114,9 @@ impl SyncSets {
         }
     }
 
-    fn topics(&self) -> MutexGuard<'_, HashMap<TopicId, Slot>> {
-        self.topics.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Calls `look` with a topic's set as of now. Returns `None` if the set is not in memory.
     fn look<R>(&self, topic: TopicId, look: impl FnOnce(&SyncSet) -> R) -> Option<R> {
-        self.look_into(&mut self.topics(), topic, look)
+        self.look_into(&mut self.topics.lock(), topic, look)
     }
 
     /// Like `look`, but also returns `None` if the lock is taken. It never blocks, so a short
@@ -135,7 +126,7 @@ impl SyncSets {
         topic: TopicId,
         look: impl FnOnce(&SyncSet) -> R,
     ) -> Option<R> {
-        let mut topics = self.topics.try_lock().ok()?;
+        let mut topics = self.topics.try_lock()?;
         self.look_into(&mut topics, topic, look)
     }
 
@@ -155,7 +146,7 @@ impl SyncSets {
     }
 
     fn is_ready(&self, topic: TopicId) -> bool {
-        matches!(self.topics().get(&topic), Some(Slot::Ready(_)))
+        matches!(self.topics.lock().get(&topic), Some(Slot::Ready(_)))
     }
 }
 
@@ -191,12 +182,12 @@ impl Database {
         // Start buffering before reading, so that every later commit is in the rows, the buffer or
         // both.
         let reading = Slot::Reading(Vec::new());
-        self.sets.topics().insert(topic, reading);
+        self.sets.topics.lock().insert(topic, reading);
         let members = self.read_members(topic).await;
         let members = match members {
             Ok(members) => members,
             Err(error) => {
-                self.sets.topics().remove(&topic);
+                self.sets.topics.lock().remove(&topic);
                 return Err(error);
             }
         };
@@ -259,7 +250,7 @@ mod tests {
         assert!(db.sets.is_ready(TOPIC) && db.sets.is_ready(OTHER));
 
         db.leave(TOPIC).await.expect("it is left");
-        assert!(!db.sets.topics().contains_key(&TOPIC));
+        assert!(!db.sets.topics.lock().contains_key(&TOPIC));
         assert!(db.sets.is_ready(OTHER));
         // The stored events are in its set again when it is next asked for.
         assert_eq!(sizes().await, [3, 0]);
@@ -270,8 +261,8 @@ mod tests {
     fn a_set_that_was_still_read_when_its_topic_was_left_is_not_kept() {
         let sets = SyncSets::new(Arc::new(ManualClock::default()));
         let members: Vec<Member> = contract::events(3).iter().map(|e| e.member()).collect();
-        sets.topics().insert(TOPIC, Slot::Reading(Vec::new()));
-        sets.topics().insert(OTHER, Slot::Reading(Vec::new()));
+        sets.topics.lock().insert(TOPIC, Slot::Reading(Vec::new()));
+        sets.topics.lock().insert(OTHER, Slot::Reading(Vec::new()));
         sets.forget(TOPIC);
         sets.put(TOPIC, members.clone());
         sets.put(OTHER, members);

@@ -4,12 +4,10 @@
 //! the same peer: the first opens it, and the others wait for that. Must never let anybody who knows
 //! another address of the peer wait, since the first may try a dead one.
 
-use std::{
-    collections::HashMap,
-    sync::{Arc, Mutex, PoisonError},
-};
+use std::{collections::HashMap, sync::Arc};
 
 use iroh::EndpointAddr;
+use parking_lot::Mutex;
 use tokio::sync::OwnedMutexGuard;
 
 /// Peers above which those are forgotten whom nobody waits for.
@@ -38,7 +36,7 @@ impl<T: Default> ByAddress<T> {
     /// The value of a peer at these addresses, once nobody else uses it.
     pub(crate) async fn lock(&self, peer: &EndpointAddr) -> OwnedMutexGuard<T> {
         let slot = {
-            let mut slots = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+            let mut slots = self.0.lock();
             if slots.len() > PRUNE_ABOVE {
                 slots.retain(|_, slot| Arc::strong_count(slot) > 1);
             }
@@ -70,7 +68,7 @@ mod tests {
         for n in 1..3 * PRUNE_ABOVE {
             *peers.lock(&peer(n, 1)).await = n;
         }
-        assert!(peers.0.lock().expect("nobody panics").len() <= PRUNE_ABOVE + 1);
+        assert!(peers.0.lock().len() <= PRUNE_ABOVE + 1);
         drop(in_use);
         assert_eq!(*peers.lock(&peer(0, 1)).await, 5);
     }

@@ -8,7 +8,7 @@
 use std::{
     collections::HashMap,
     net::IpAddr,
-    sync::{Arc, Mutex, MutexGuard},
+    sync::Arc,
     time::{Duration, Instant},
 };
 
@@ -23,6 +23,7 @@ use iroh::{
 use iroh_gossip::net::GOSSIP_ALPN;
 use kukuri_domain::limits::GOSSIP_STREAMS_MAX;
 use kukuri_ports::TrafficView;
+use parking_lot::Mutex;
 
 /// Peers in the table above which those without a connection are forgotten.
 const PRUNE_ABOVE: usize = 256;
@@ -112,7 +113,7 @@ impl EndpointHooks for Connections {
             opened_at: Instant::now(),
             joined_at: None,
         };
-        let mut table = self.lock();
+        let mut table = self.0.lock();
         let Table { by_peer, past } = &mut *table;
         if by_peer.len() > PRUNE_ABOVE {
             by_peer.retain(|_, entries| {
@@ -130,7 +131,7 @@ impl EndpointHooks for Connections {
 impl Connections {
     /// What all connections have carried.
     pub(crate) fn traffic(&self) -> TrafficView {
-        let mut table = self.lock();
+        let mut table = self.0.lock();
         let Table { by_peer, past } = &mut *table;
         for entries in by_peer.values_mut() {
             Table::forget_closed(past, entries);
@@ -144,7 +145,7 @@ impl Connections {
 
     /// The newest open connection for gossip to this peer.
     pub(crate) fn gossip(&self, peer: EndpointId) -> Option<Connection> {
-        let table = self.lock();
+        let table = self.0.lock();
         let entries = table.by_peer.get(&peer)?;
         entries
             .iter()
@@ -156,7 +157,7 @@ impl Connections {
     /// Records that the peer became a neighbour in a topic, which gossip asks for over its newest
     /// connection.
     pub(crate) fn record_joined(&self, peer: EndpointId) {
-        let mut table = self.lock();
+        let mut table = self.0.lock();
         let entries = table.by_peer.get_mut(&peer).into_iter().flatten().rev();
         let newest = entries
             .filter(|entry| entry.is_gossip)
@@ -168,7 +169,7 @@ impl Connections {
 
     /// Whether the peer became a neighbour over this connection after `at`, in any topic.
     pub(crate) fn has_joined_since(&self, connection: &Connection, at: Instant) -> bool {
-        let table = self.lock();
+        let table = self.0.lock();
         let mut entries = table
             .by_peer
             .get(&connection.remote_id())
@@ -181,7 +182,7 @@ impl Connections {
 
     /// Whether the peer opened the newest connection for gossip.
     pub(crate) fn is_gossip_inbound(&self, peer: EndpointId) -> bool {
-        let table = self.lock();
+        let table = self.0.lock();
         let entries = table
             .by_peer
             .get(&peer)
@@ -198,7 +199,7 @@ impl Connections {
     /// takes the place of. One that the peer opened at about the same time is none of them: the
     /// peer may have taken ours before its own.
     pub(crate) fn superseded_gossip(&self, newest: &Connection) -> Vec<WeakConnectionHandle> {
-        let table = self.lock();
+        let table = self.0.lock();
         let entries = table
             .by_peer
             .get(&newest.remote_id())
@@ -218,7 +219,7 @@ impl Connections {
     /// may have started anew meanwhile, and then only answers over the newer one, while the older
     /// one looks open until it times out.
     pub(crate) fn is_outlived(&self, older: &Connection) -> bool {
-        let table = self.lock();
+        let table = self.0.lock();
         let entries = table.by_peer.get(&older.remote_id()).map(Vec::as_slice);
         let live = entries.unwrap_or_default().iter();
         let live: Vec<_> = live.filter_map(|e| Some((e, e.live()?))).collect();
@@ -236,7 +237,7 @@ impl Connections {
     /// back at another address, until the last connection with that peer ends.
     pub(crate) fn drop_stale_path(&self, peer: EndpointId) {
         let live: Vec<Connection> = {
-            let table = self.lock();
+            let table = self.0.lock();
             let entries = table.by_peer.get(&peer).into_iter().flatten();
             entries.filter_map(Entry::live).collect()
         };
@@ -258,7 +259,7 @@ impl Connections {
         before: Instant,
         is_ours: impl Fn(IpAddr) -> bool,
     ) -> Vec<Connection> {
-        let table = self.lock();
+        let table = self.0.lock();
         let older = table
             .by_peer
             .values()
@@ -295,7 +296,7 @@ impl Connections {
     }
 
     fn live(&self) -> Vec<Connection> {
-        let table = self.lock();
+        let table = self.0.lock();
         let entries = table.by_peer.values().flatten();
         entries.filter_map(Entry::live).collect()
     }
@@ -304,19 +305,14 @@ impl Connections {
     pub(crate) fn any(&self, peer: EndpointId) -> Option<Connection> {
         let gossip = self.gossip(peer);
         gossip.or_else(|| {
-            self.lock()
+            self.0
+                .lock()
                 .by_peer
                 .get(&peer)?
                 .iter()
                 .rev()
                 .find_map(Entry::live)
         })
-    }
-
-    fn lock(&self) -> MutexGuard<'_, Table> {
-        self.0
-            .lock()
-            .expect("no code panics while it holds the table")
     }
 }
 

@@ -15,13 +15,14 @@ use std::{
     io,
     net::{IpAddr, SocketAddr, ToSocketAddrs as _},
     num::NonZeroUsize,
-    sync::{Arc, LazyLock, Mutex, MutexGuard, PoisonError, Weak},
+    sync::{Arc, LazyLock, Weak},
     thread,
     time::{Duration, Instant},
 };
 
 use futures_util::{StreamExt as _, stream::FuturesUnordered};
 use lru::LruCache;
+use parking_lot::Mutex;
 use tokio::{
     sync::{Semaphore, watch},
     time::timeout,
@@ -145,7 +146,7 @@ impl Resolver {
 
     /// Forgets all answers, because the network has changed. Callers that wait ask the system anew.
     pub(crate) fn clear(&self) {
-        self.lock().clear();
+        self.names.lock().clear();
     }
 
     async fn resolve_host(&self, host: &str, now: Instant) -> Answer {
@@ -173,7 +174,7 @@ impl Resolver {
 
     /// Returns a fresh answer, or else the look-up of `host`, which it starts if none is under way.
     fn find_or_start(&self, host: &str, now: Instant) -> Cached {
-        let mut names = self.lock();
+        let mut names = self.names.lock();
         let entry = names.get_or_insert_mut(host.to_owned(), Entry::default);
         let mut stale = None;
         if let Some((at, answer)) = &entry.last {
@@ -212,7 +213,7 @@ impl Resolver {
         let run = move || {
             let answer = (resolver.lookup)(&host).map_err(|error| error.to_string());
             drop(permit);
-            let mut names = resolver.lock();
+            let mut names = resolver.names.lock();
             // An answer from before a change of the network is dropped.
             if let Some(pending) = pending.upgrade()
                 && let Some(entry) = names.peek_mut(&host)
@@ -224,9 +225,5 @@ impl Resolver {
         };
         let builder = thread::Builder::new().name("resolver".to_owned());
         builder.spawn(run).map(drop)
-    }
-
-    fn lock(&self) -> MutexGuard<'_, LruCache<String, Entry>> {
-        self.names.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

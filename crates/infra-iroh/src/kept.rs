@@ -3,16 +3,12 @@
 //! Owns them for one stream protocol. Must never keep a connection that has been idle for longer
 //! than [`IDLE_TIMEOUT`].
 
-use std::{
-    collections::HashMap,
-    pin::pin,
-    sync::{Arc, Mutex, MutexGuard},
-    time::Duration,
-};
+use std::{collections::HashMap, pin::pin, sync::Arc, time::Duration};
 
 use iroh::{EndpointAddr, EndpointId, endpoint::Connection};
 use kukuri_domain::PeerId;
 use kukuri_ports::{NetworkError, Reason};
+use parking_lot::Mutex;
 use tokio::{
     sync::Semaphore,
     time::{Instant, timeout},
@@ -74,15 +70,9 @@ impl Kept {
         }
     }
 
-    fn usage(&self) -> MutexGuard<'_, Usage> {
-        self.usage
-            .lock()
-            .expect("no code panics while it holds the usage")
-    }
-
     /// When it will have been idle for too long, unless it is used before.
     fn idle_at(&self) -> Instant {
-        let usage = self.usage();
+        let usage = self.usage.lock();
         match usage.leases {
             0 => usage.last_at + IDLE_TIMEOUT,
             _ => Instant::now() + IDLE_TIMEOUT,
@@ -96,14 +86,14 @@ pub(crate) struct Lease(Arc<Kept>);
 
 impl Lease {
     fn new(kept: Arc<Kept>) -> Self {
-        kept.usage().leases += 1;
+        kept.usage.lock().leases += 1;
         Self(kept)
     }
 }
 
 impl Drop for Lease {
     fn drop(&mut self) {
-        let mut usage = self.0.usage();
+        let mut usage = self.0.usage.lock();
         usage.leases -= 1;
         usage.last_at = Instant::now();
     }
@@ -201,15 +191,12 @@ impl KeptConnections {
             self.tasks
                 .spawn(close_when_idle(self.table.clone(), peer, kept.clone()));
         }
-        kept.usage().last_at = Instant::now();
+        kept.usage.lock().last_at = Instant::now();
         kept
     }
 
     fn kept(&self, peer: EndpointId) -> (Arc<Kept>, bool) {
-        let mut table = self
-            .table
-            .lock()
-            .expect("no code panics while it holds the table");
+        let mut table = self.table.lock();
         let mut is_new = false;
         let kept = table.entry(peer).or_insert_with(|| {
             is_new = true;
@@ -243,9 +230,7 @@ async fn close_when_idle(
 ) {
     loop {
         tokio::time::sleep_until(kept.idle_at()).await;
-        let mut table = table
-            .lock()
-            .expect("no code panics while it holds the table");
+        let mut table = table.lock();
         if kept.idle_at() <= Instant::now() {
             // Dropping the last handle closes it; a call under way holds one of its own.
             table.remove(&peer);
@@ -270,6 +255,6 @@ mod tests {
         let released_at = Instant::now();
         closing.await;
         assert!(released_at.elapsed() >= IDLE_TIMEOUT);
-        assert!(table.lock().expect("nobody panics").is_empty());
+        assert!(table.lock().is_empty());
     }
 }

@@ -3,16 +3,14 @@
 //! Owns what iroh's dialling looks up in memory. Must never hold more than [`PEERS_MAX`] peers, nor
 //! more than [`PEER_ADDRESSES_MAX`] addresses of one: the latest win.
 
-use std::{
-    collections::VecDeque,
-    sync::{Arc, Mutex, PoisonError},
-};
+use std::{collections::VecDeque, sync::Arc};
 
 use iroh::{
     EndpointId,
     address_lookup::{EndpointData, EndpointInfo, memory::MemoryLookup},
 };
 use kukuri_domain::{PeerAddress, limits::PEER_ADDRESSES_MAX};
+use parking_lot::Mutex;
 
 use crate::{
     address::{peer_addresses, transport_addresses},
@@ -38,7 +36,7 @@ impl KnownAddresses {
         if addresses.is_empty() {
             return;
         }
-        let mut peers = self.peers.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut peers = self.peers.lock();
         let mut all = addresses.to_vec();
         let earlier = self.of(id);
         all.extend(

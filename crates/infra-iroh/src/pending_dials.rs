@@ -7,7 +7,7 @@
 
 use std::{
     collections::{BTreeSet, HashMap},
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    sync::Arc,
     time::Duration,
 };
 
@@ -17,6 +17,7 @@ use iroh::{
     address_lookup::{AddressLookup, EndpointData, Error, Item},
     endpoint::{AfterHandshakeOutcome, Connection, EndpointHooks},
 };
+use parking_lot::Mutex;
 use tokio::sync::watch;
 
 /// Addresses that are collected for one peer. iroh keeps no more than 30 paths to it.
@@ -42,7 +43,7 @@ pub(crate) struct PendingDials(Arc<Mutex<HashMap<EndpointId, watch::Sender<PeerU
 impl PendingDials {
     /// Registers a dial, until the receiver is dropped.
     pub(crate) fn subscribe(&self, peer: EndpointId) -> watch::Receiver<PeerUpdates> {
-        let mut peers = self.lock();
+        let mut peers = self.0.lock();
         peers.retain(|_, updates| !updates.is_closed());
         let updates = peers.entry(peer).or_default();
         updates.send_modify(|updates| updates.is_redial = false);
@@ -51,13 +52,13 @@ impl PendingDials {
 
     /// Keeps the restart of a handshake from costing another lookup, which iroh would begin.
     pub(crate) fn mark_redial(&self, peer: EndpointId) {
-        if let Some(updates) = self.lock().get(&peer) {
+        if let Some(updates) = self.0.lock().get(&peer) {
             updates.send_modify(|updates| updates.is_redial = true);
         }
     }
 
     fn is_redial(&self, peer: EndpointId) -> bool {
-        let peers = self.lock();
+        let peers = self.0.lock();
         let updates = peers.get(&peer).filter(|updates| !updates.is_closed());
         updates.is_some_and(|updates| updates.borrow().is_redial)
     }
@@ -68,7 +69,7 @@ impl PendingDials {
         peer: EndpointId,
         addresses: impl Iterator<Item = TransportAddr>,
     ) {
-        if let Some(updates) = self.lock().get(&peer) {
+        if let Some(updates) = self.0.lock().get(&peer) {
             updates.send_if_modified(|updates| {
                 let before = updates.addresses.len();
                 for address in addresses {
@@ -86,16 +87,12 @@ impl PendingDials {
         let dials = self.clone();
         ObservedLookup { lookup, dials }
     }
-
-    fn lock(&self) -> MutexGuard<'_, HashMap<EndpointId, watch::Sender<PeerUpdates>>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
 }
 
 impl EndpointHooks for PendingDials {
     async fn after_handshake<'a>(&'a self, connection: &'a Connection) -> AfterHandshakeOutcome {
         let rtt = connection.paths().iter().map(|path| path.rtt()).max();
-        if let Some(updates) = self.lock().get(&connection.remote_id()) {
+        if let Some(updates) = self.0.lock().get(&connection.remote_id()) {
             updates.send_modify(|updates| {
                 updates.handshakes += 1;
                 updates.rtt = rtt.unwrap_or_default();

@@ -8,7 +8,7 @@
 //! path, and never keep a connection alive.
 
 use std::{
-    sync::{Arc, Mutex, OnceLock, PoisonError},
+    sync::{Arc, OnceLock},
     time::{Duration, Instant},
 };
 
@@ -19,6 +19,7 @@ use iroh::{
     metrics::SocketMetrics,
 };
 use kukuri_ports::Route;
+use parking_lot::Mutex;
 use tokio_util::sync::CancellationToken;
 
 use crate::{congestion, files::route_over, tasks::Tasks};
@@ -46,8 +47,7 @@ impl RelayLimit {
 
     /// Whether a relay has said that it limits this node, and data had to wait in the last few minutes.
     pub(crate) fn is_felt(&self, now: Instant) -> bool {
-        let held_back_at = self.0.held_back_at.lock();
-        let held_back_at = *held_back_at.unwrap_or_else(PoisonError::into_inner);
+        let held_back_at = *self.0.held_back_at.lock();
         held_back_at.is_some_and(|at| now.duration_since(at) < REPORTED_FOR)
     }
 
@@ -73,8 +73,7 @@ impl PathRelay {
     /// Records that the path has data to send, and no room in its window.
     pub(crate) fn record_full_window(&self) {
         if self.limit.has_notice() {
-            let held_back_at = self.limit.0.held_back_at.lock();
-            *held_back_at.unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
+            *self.limit.0.held_back_at.lock() = Some(Instant::now());
         }
     }
 }

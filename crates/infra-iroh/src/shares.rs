@@ -4,13 +4,10 @@
 //! which costs this node a timer. Must never refuse an honest newcomer, and never give a peer a new
 //! account because it came back over another connection.
 
-use std::{
-    collections::HashMap,
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
-    time::Duration,
-};
+use std::{collections::HashMap, sync::Arc, time::Duration};
 
 use iroh::EndpointId;
+use parking_lot::Mutex;
 use tokio::{
     sync::{OwnedSemaphorePermit, Semaphore},
     time::{Instant, sleep, timeout},
@@ -103,7 +100,7 @@ impl Shares {
         &self,
         peer: EndpointId,
     ) -> Option<(Arc<Account>, OwnedSemaphorePermit)> {
-        let mut accounts = self.accounts();
+        let mut accounts = self.accounts.lock();
         if !accounts.contains_key(&peer) {
             forget_idle(&mut accounts);
         }
@@ -147,10 +144,6 @@ impl Shares {
             _of_all: permit(&self.permits).await?,
         })
     }
-
-    fn accounts(&self) -> MutexGuard<'_, HashMap<EndpointId, Arc<Account>>> {
-        self.accounts.lock().unwrap_or_else(PoisonError::into_inner)
-    }
 }
 
 async fn permit(permits: &Arc<Semaphore>) -> Option<OwnedSemaphorePermit> {
@@ -167,7 +160,7 @@ fn forget_idle(accounts: &mut HashMap<EndpointId, Arc<Account>>) {
     let mut idle = accounts
         .iter()
         .filter(|(_, account)| Arc::strong_count(account) == 1)
-        .map(|(peer, account)| (*peer, account.used().now()))
+        .map(|(peer, account)| (*peer, account.used.lock().now()))
         .collect::<Vec<_>>();
     idle.sort_by(|(_, a), (_, b)| a.total_cmp(b));
     let few = idle.len().min(ACCOUNTS_MAX / 4);
@@ -180,7 +173,7 @@ fn forget_idle(accounts: &mut HashMap<EndpointId, Arc<Account>>) {
 impl Account {
     /// Records what was sent, received or worked for the peer.
     pub(crate) fn charge(&self, bytes: usize) {
-        let mut used = self.used();
+        let mut used = self.used.lock();
         used.now();
         used.bytes += bytes as f64;
     }
@@ -188,16 +181,12 @@ impl Account {
     /// Waits until the peer owes nothing.
     async fn wait_for_credit(&self) {
         loop {
-            let debt = self.used().now() - BURST_BYTES;
+            let debt = self.used.lock().now() - BURST_BYTES;
             if debt <= 0.0 {
                 return;
             }
             sleep(Duration::from_secs_f64(debt / BYTES_PER_SECOND)).await;
         }
-    }
-
-    fn used(&self) -> MutexGuard<'_, Used> {
-        self.used.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -281,7 +270,7 @@ mod tests {
             let other = iroh::SecretKey::from_bytes(&secret).public();
             drop(shares.connected(other).expect("room"));
         }
-        let accounts = shares.accounts();
+        let accounts = shares.accounts.lock();
         assert!(accounts.len() <= ACCOUNTS_MAX, "{}", accounts.len());
         assert!(accounts.contains_key(&peer(1)), "who owes is remembered");
     }

@@ -3,8 +3,9 @@
 //! Owns every task that this crate starts beside iroh's own, so that none outlives the network.
 //! Must never be told to run something that ignores cancellation: dropping it aborts them all.
 
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 
+use parking_lot::Mutex;
 use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
@@ -31,10 +32,7 @@ impl Tasks {
     /// Runs `task` until it ends or the network closes.
     pub(crate) fn spawn(&self, task: impl Future<Output = ()> + Send + 'static) {
         let shutdown = self.shutdown.clone();
-        let mut set = self
-            .set
-            .lock()
-            .expect("no code panics while it holds the tasks");
+        let mut set = self.set.lock();
         // Those that have ended are forgotten, or the set would grow for ever.
         while let Some(ended) = set.try_join_next() {
             record_panic(ended);
@@ -47,12 +45,7 @@ impl Tasks {
 
     /// Waits until every task has ended; the token must have been cancelled.
     pub(crate) async fn join(&self) {
-        let mut set = std::mem::take(
-            &mut *self
-                .set
-                .lock()
-                .expect("no code panics while it holds the tasks"),
-        );
+        let mut set = std::mem::take(&mut *self.set.lock());
         while let Some(ended) = set.join_next().await {
             record_panic(ended);
         }

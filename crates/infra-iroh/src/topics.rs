@@ -5,13 +5,14 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet, HashMap},
-    sync::{Arc, Mutex, MutexGuard},
+    sync::Arc,
     time::Instant,
 };
 
 use iroh::{EndpointId, endpoint::Connection};
 use kukuri_domain::{SwarmId, TopicKeys};
 use kukuri_ports::PeerEvent;
+use parking_lot::Mutex;
 use tokio::sync::{mpsc, watch};
 use tokio_util::sync::CancellationToken;
 
@@ -45,7 +46,7 @@ impl Topic {
 
     /// Records that the peer was asked over this connection.
     pub(crate) fn record_asked(&self, connection: &Connection) {
-        let mut links = self.links();
+        let mut links = self.links.lock();
         if links.asked.len() >= ASKED_MAX {
             links.asked.clear();
         }
@@ -59,7 +60,7 @@ impl Topic {
 
     /// When the peer was asked over this connection, if it did not become a neighbour.
     pub(crate) fn asked_in_vain_at(&self, connection: &Connection) -> Option<Instant> {
-        let links = self.links();
+        let links = self.links.lock();
         let (last, at) = links.asked.get(&connection.remote_id())?.last?;
         (last == connection.stable_id()).then_some(at)
     }
@@ -67,14 +68,14 @@ impl Topic {
     /// Over how many connections the peer was asked, one after the other, without becoming a
     /// neighbour.
     pub(crate) fn asked_in_vain(&self, peer: EndpointId) -> usize {
-        let links = self.links();
+        let links = self.links.lock();
         links.asked.get(&peer).map_or(0, |asked| asked.connections)
     }
 
     /// Records what a meeting said of a peer that was asked in vain. Returns since when it is known to be in
     /// the topic.
     pub(crate) fn record_member(&self, peer: EndpointId, is_member: bool) -> Option<Instant> {
-        let mut links = self.links();
+        let mut links = self.links.lock();
         let asked = links.asked.get_mut(&peer)?;
         asked.member_since = is_member.then(|| asked.member_since.unwrap_or_else(Instant::now));
         asked.member_since
@@ -82,25 +83,19 @@ impl Topic {
 
     /// Records that the peer became a neighbour.
     pub(crate) fn record_neighbour(&self, peer: EndpointId) {
-        let mut links = self.links();
+        let mut links = self.links.lock();
         links.asked.remove(&peer);
         links.neighbours.insert(peer);
     }
 
     /// Records that it is none any more.
     pub(crate) fn record_gone(&self, peer: EndpointId) {
-        self.links().neighbours.remove(&peer);
+        self.links.lock().neighbours.remove(&peer);
     }
 
     /// The present neighbours.
     pub(crate) fn neighbours(&self) -> BTreeSet<EndpointId> {
-        self.links().neighbours.clone()
-    }
-
-    fn links(&self) -> MutexGuard<'_, LinkHistory> {
-        self.links
-            .lock()
-            .expect("no code panics while it holds the notes")
+        self.links.lock().neighbours.clone()
     }
 }
 
@@ -139,7 +134,7 @@ impl Topics {
 
     /// Adds a topic; the one of the same id that was joined before ends.
     pub(crate) fn insert(&self, topic: Arc<Topic>) {
-        let earlier = self.lock().insert(topic.keys.swarm, topic);
+        let earlier = self.table.lock().insert(topic.keys.swarm, topic);
         if let Some(earlier) = earlier {
             earlier.left.cancel();
         }
@@ -148,7 +143,7 @@ impl Topics {
 
     /// Ends a topic.
     pub(crate) fn remove(&self, id: SwarmId) {
-        let removed = self.lock().remove(&id);
+        let removed = self.table.lock().remove(&id);
         if let Some(topic) = removed {
             topic.left.cancel();
             self.changes.send_replace(());
@@ -157,7 +152,7 @@ impl Topics {
 
     /// Removes a topic that has ended, unless it was joined again meanwhile.
     pub(crate) fn remove_ended(&self, topic: &Arc<Topic>) {
-        let mut table = self.lock();
+        let mut table = self.table.lock();
         if table
             .get(&topic.keys.swarm)
             .is_some_and(|current| Arc::ptr_eq(current, topic))
@@ -169,20 +164,21 @@ impl Topics {
     }
 
     pub(crate) fn get(&self, id: SwarmId) -> Option<Arc<Topic>> {
-        self.lock().get(&id).cloned()
+        self.table.lock().get(&id).cloned()
     }
 
     /// Whether the peer is a neighbour in any topic.
     pub(crate) fn have_neighbour(&self, peer: EndpointId) -> bool {
-        let table = self.lock();
+        let table = self.table.lock();
         table
             .values()
-            .any(|topic| topic.links().neighbours.contains(&peer))
+            .any(|topic| topic.links.lock().neighbours.contains(&peer))
     }
 
     /// The keys of every joined topic, in the order of their ids.
     pub(crate) fn keys(&self) -> Vec<Arc<TopicKeys>> {
-        self.lock()
+        self.table
+            .lock()
             .values()
             .map(|topic| topic.keys.clone())
             .collect()
@@ -190,7 +186,8 @@ impl Topics {
 
     /// The first topic whose keys pass.
     pub(crate) fn find(&self, passes: impl Fn(&TopicKeys) -> bool) -> Option<Arc<Topic>> {
-        self.lock()
+        self.table
+            .lock()
             .values()
             .find(|topic| passes(&topic.keys))
             .cloned()
@@ -198,7 +195,7 @@ impl Topics {
 
     /// Ends every topic.
     pub(crate) fn clear(&self) {
-        let topics = std::mem::take(&mut *self.lock());
+        let topics = std::mem::take(&mut *self.table.lock());
         for topic in topics.values() {
             topic.left.cancel();
         }
@@ -208,11 +205,5 @@ impl Topics {
     /// Changes whenever a topic was joined or left.
     pub(crate) fn changes(&self) -> watch::Receiver<()> {
         self.changes.subscribe()
-    }
-
-    fn lock(&self) -> MutexGuard<'_, BTreeMap<SwarmId, Arc<Topic>>> {
-        self.table
-            .lock()
-            .expect("no code panics while it holds the topics")
     }
 }

@@ -8,13 +8,11 @@
 mod disk;
 mod format;
 
-use std::{
-    path::PathBuf,
-    sync::{Arc, Mutex},
-};
+use std::{path::PathBuf, sync::Arc};
 
 use async_trait::async_trait;
 use kukuri_ports::{KeyStore, SecretBytes, SecretName, SecretVault, VaultError};
+use parking_lot::Mutex;
 
 use crate::{
     kdf::{KdfCost, PassphraseKey, random, salt},
@@ -104,7 +102,7 @@ impl SecretVault for FileVault {
 
 impl Vault {
     fn load(&self, name: SecretName) -> Result<Option<SecretBytes>, VaultError> {
-        let mut unlocked = self.unlocked();
+        let mut unlocked = self.unlocked.lock();
         let Some(content) = disk::read(&self.path)? else {
             return Ok(None);
         };
@@ -119,7 +117,7 @@ impl Vault {
         &self,
         change: impl Fn(&mut Entries) -> Result<(), VaultError>,
     ) -> Result<(), VaultError> {
-        let mut unlocked = self.unlocked();
+        let mut unlocked = self.unlocked.lock();
         loop {
             let seen = disk::read(&self.path)?;
             let mut entries = match &seen {
@@ -169,13 +167,6 @@ impl Vault {
         let (key, entries) = opened?;
         *unlocked = Some(key);
         Ok(entries)
-    }
-
-    /// A panic while the lock was held leaves at worst no key, so the lock is good again.
-    fn unlocked(&self) -> std::sync::MutexGuard<'_, Option<PassphraseKey>> {
-        self.unlocked
-            .lock()
-            .unwrap_or_else(std::sync::PoisonError::into_inner)
     }
 }
 

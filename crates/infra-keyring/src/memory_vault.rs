@@ -3,10 +3,11 @@
 //! Owns secrets of throw-away homes (`kukuri demo`). Must never serve a profile that a person
 //! keeps: hence no `Default`, and a constructor whose name says what happens.
 
-use std::{collections::HashMap, sync::Mutex};
+use std::collections::HashMap;
 
 use async_trait::async_trait;
 use kukuri_ports::{KeyStore, SecretBytes, SecretName, SecretVault, VaultError};
+use parking_lot::Mutex;
 
 /// Secrets in memory only.
 #[derive(Debug)]
@@ -21,10 +22,6 @@ impl MemoryVault {
             entries: Mutex::default(),
         }
     }
-
-    fn entries(&self) -> std::sync::MutexGuard<'_, HashMap<SecretName, SecretBytes>> {
-        self.entries.lock().expect("no holder of the lock panics")
-    }
 }
 
 #[async_trait]
@@ -34,12 +31,12 @@ impl SecretVault for MemoryVault {
     }
 
     async fn load(&self, name: SecretName) -> Result<Option<SecretBytes>, VaultError> {
-        Ok(self.entries().get(&name).cloned())
+        Ok(self.entries.lock().get(&name).cloned())
     }
 
     async fn create(&self, name: SecretName, secret: SecretBytes) -> Result<(), VaultError> {
         use std::collections::hash_map::Entry;
-        match self.entries().entry(name) {
+        match self.entries.lock().entry(name) {
             Entry::Occupied(_) => Err(VaultError::Exists),
             Entry::Vacant(vacant) => {
                 vacant.insert(secret);
@@ -54,7 +51,7 @@ impl SecretVault for MemoryVault {
         seen: SecretBytes,
         new: SecretBytes,
     ) -> Result<(), VaultError> {
-        match self.entries().get_mut(&name) {
+        match self.entries.lock().get_mut(&name) {
             Some(entry) if *entry == seen => {
                 *entry = new;
                 Ok(())
@@ -64,7 +61,7 @@ impl SecretVault for MemoryVault {
     }
 
     async fn remove(&self, name: SecretName, seen: SecretBytes) -> Result<(), VaultError> {
-        let mut entries = self.entries();
+        let mut entries = self.entries.lock();
         match entries.get(&name) {
             Some(entry) if *entry != seen => Err(VaultError::Changed),
             _ => {

@@ -7,11 +7,12 @@ use std::{
     collections::HashMap,
     net::{IpAddr, Ipv6Addr},
     num::NonZeroUsize,
-    sync::{Arc, Mutex, PoisonError},
+    sync::Arc,
     time::{Duration, Instant},
 };
 
 use lru::LruCache;
+use parking_lot::Mutex;
 
 /// So many clients are remembered, a few megabytes. The one that was silent for longest is forgotten
 /// first, and by then it may mostly ask as much as a new one.
@@ -54,7 +55,7 @@ impl Limiter {
     /// Counts a request at `now`, or says after how long there is room for it.
     pub(crate) fn take(&self, client: Client, now: Instant) -> Result<(), Duration> {
         // A panic elsewhere left the table whole: each change is one call.
-        let mut rested = self.rested.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut rested = self.rested.lock();
         let at = rested.get(&client).copied().map_or(now, |at| at.max(now));
         if let Some(wait) = (at - now).checked_sub(self.most).filter(|w| !w.is_zero()) {
             return Err(wait);
@@ -81,7 +82,7 @@ impl Connections {
 
     /// A place for one more connection, which ends with the value; `None` if the client has enough.
     pub(crate) fn take(&self, client: Client) -> Option<Connection> {
-        let mut open = self.open.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut open = self.open.lock();
         let count = open.entry(client).or_default();
         if *count >= self.each {
             return None;
@@ -103,7 +104,7 @@ pub(crate) struct Connection {
 impl Drop for Connection {
     fn drop(&mut self) {
         let open = &self.connections.open;
-        let mut open = open.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut open = open.lock();
         if let Some(count) = open.get_mut(&self.client) {
             *count -= 1;
             if *count == 0 {
@@ -160,7 +161,7 @@ mod tests {
             let address = IpAddr::from(address.to_be_bytes());
             assert_eq!(limiter.take(address.into(), now), Ok(()));
         }
-        assert_eq!(limiter.rested.lock().expect("whole").len(), 65_536);
+        assert_eq!(limiter.rested.lock().len(), 65_536);
     }
 
     #[test]
@@ -174,6 +175,6 @@ mod tests {
         assert!(connections.take(bob).is_some());
         drop(first);
         assert!(connections.take(alice).is_some());
-        assert_eq!(connections.open.lock().expect("whole").len(), 1);
+        assert_eq!(connections.open.lock().len(), 1);
     }
 }

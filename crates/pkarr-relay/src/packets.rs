@@ -5,10 +5,11 @@
 
 use std::{
     collections::HashMap,
-    sync::{Arc, Mutex, PoisonError, Weak},
+    sync::{Arc, Weak},
     time::Duration,
 };
 
+use parking_lot::Mutex;
 use pkarr::{
     PublicKey, ResolvePolicy, SignedPacket, Timestamp,
     dht::{PublishError, ResolveError},
@@ -307,7 +308,7 @@ impl Packets {
     }
 
     fn turn(&self, key: &PublicKey) -> Arc<Turn<()>> {
-        let mut turns = self.turns.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut turns = self.turns.lock();
         if let Some(turn) = turns.get(key).and_then(Weak::upgrade) {
             return turn;
         }

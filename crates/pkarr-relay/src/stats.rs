@@ -2,13 +2,11 @@
 
 use std::{
     collections::BTreeMap,
-    sync::{
-        Mutex, PoisonError,
-        atomic::{AtomicBool, AtomicU64, Ordering},
-    },
+    sync::atomic::{AtomicBool, AtomicU64, Ordering},
     time::Instant,
 };
 
+use parking_lot::Mutex;
 use pkarr::dht::{DhtInfo, PublishError};
 use serde::Serialize;
 
@@ -46,7 +44,7 @@ impl Stats {
 
     /// Counts an answer by its status.
     pub(crate) fn record_answer(&self, status: u16) {
-        let mut answers = self.answers.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut answers = self.answers.lock();
         *answers.entry(status).or_default() += 1;
     }
 
@@ -82,7 +80,7 @@ impl Stats {
     /// All figures in the form of `/stats`.
     pub(crate) fn view(&self, kept: u32, config: &Config, dht: Option<DhtInfo>) -> impl Serialize {
         let of = |counter: &AtomicU64| counter.load(Ordering::Relaxed);
-        let answers = self.answers.lock().unwrap_or_else(PoisonError::into_inner);
+        let answers = self.answers.lock();
         View {
             version: env!("CARGO_PKG_VERSION"),
             uptime_secs: self.began.elapsed().as_secs(),

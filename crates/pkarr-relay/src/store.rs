@@ -6,11 +6,11 @@
 use std::{
     fs, io,
     path::{Path, PathBuf},
-    sync::{Mutex, MutexGuard, PoisonError},
     time::Duration,
 };
 
 use bytes::Bytes;
+use parking_lot::{Mutex, MutexGuard};
 use pkarr::{PublicKey, SignedPacket, Timestamp};
 use rusqlite::{Connection, ErrorCode, OptionalExtension as _, named_params};
 use thiserror::Error;
@@ -166,7 +166,7 @@ impl Store {
 
     fn lock(&self) -> MutexGuard<'_, Open> {
         // A panic rolled its transaction back, so the database is whole.
-        self.open.lock().unwrap_or_else(PoisonError::into_inner)
+        self.open.lock()
     }
 }
 

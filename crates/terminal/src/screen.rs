@@ -10,7 +10,7 @@ mod whole;
 
 use std::{
     io::{self, IsTerminal as _, Write as _},
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    sync::Arc,
 };
 
 use crossterm::{
@@ -19,6 +19,7 @@ use crossterm::{
     execute, terminal,
 };
 use kukuri_domain::encoding::NotText;
+use parking_lot::{Mutex, MutexGuard};
 use tokio::sync::mpsc;
 use tracing_subscriber::fmt::MakeWriter;
 
@@ -228,20 +229,13 @@ impl Screen {
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
-        // Ignore poisoning, because the next redraw repairs whatever a panic has left.
-        self.shared
-            .state
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
+        self.shared.state.lock()
     }
 }
 
 impl Drop for Shared {
     fn drop(&mut self) {
-        self.state
-            .get_mut()
-            .unwrap_or_else(PoisonError::into_inner)
-            .close();
+        self.state.get_mut().close();
     }
 }
 
@@ -455,7 +449,7 @@ pub struct LogScreen(Arc<Mutex<Option<Screen>>>);
 impl LogScreen {
     /// From now on log lines go above the typed line of this screen, or to standard error again.
     pub fn show_on(&self, screen: Option<Screen>) {
-        *self.0.lock().unwrap_or_else(PoisonError::into_inner) = screen;
+        *self.0.lock() = screen;
     }
 }
 
@@ -469,11 +463,7 @@ impl<'a> MakeWriter<'a> for LogScreen {
 
 impl io::Write for LogScreen {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        let screen = self
-            .0
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
-            .clone();
+        let screen = self.0.lock().clone();
         match screen {
             Some(screen) => {
                 for line in String::from_utf8_lossy(bytes).lines() {

@@ -5,10 +5,7 @@
 //! signal, or a shutdown that takes too long, ends the process at once. Must never leave the
 //! terminal in raw mode.
 
-use std::{
-    sync::{Arc, Mutex, PoisonError},
-    time::Duration,
-};
+use std::{sync::Arc, time::Duration};
 
 use kukuri_domain::words;
 use kukuri_node::{
@@ -16,6 +13,7 @@ use kukuri_node::{
     node::SHUTDOWN_MAX,
     platform::{StopSignal, StopSignals},
 };
+use parking_lot::Mutex;
 use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
@@ -76,7 +74,7 @@ impl StopGuard {
     /// [`Self::part_is_over`].
     pub fn begin_part(&self) -> CancellationToken {
         let part = CancellationToken::new();
-        let mut slot = self.part.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut slot = self.part.lock();
         *slot = Some(part.clone());
         part
     }
@@ -104,7 +102,7 @@ async fn grace_period(second_signal: impl Future) {
 }
 
 fn take(part: &Part) -> Option<CancellationToken> {
-    part.lock().unwrap_or_else(PoisonError::into_inner).take()
+    part.lock().take()
 }
 
 /// Ends the process without waiting for anything. What was acknowledged is on the disk.

@@ -2,9 +2,8 @@
 //!
 //! Must never fill in a text that some shell would read as more than that text: the placeholder stays.
 
-use std::sync::{Mutex, PoisonError};
-
 use kukuri_domain::TopicRef;
+use parking_lot::Mutex;
 
 use crate::quoting::{argument, key_argument};
 
@@ -33,11 +32,11 @@ impl Subject {
 
     /// Makes it the subject of all hints from now on.
     pub fn install(self) {
-        *OF_PROCESS.lock().unwrap_or_else(PoisonError::into_inner) = self;
+        *OF_PROCESS.lock() = self;
     }
 
     pub(crate) fn of_process() -> Self {
-        let subject = OF_PROCESS.lock().unwrap_or_else(PoisonError::into_inner);
+        let subject = OF_PROCESS.lock();
         subject.clone()
     }
 

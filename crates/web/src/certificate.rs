@@ -4,13 +4,14 @@ use std::{
     fs,
     net::IpAddr,
     path::{Path, PathBuf},
-    sync::{Arc, Mutex, PoisonError},
+    sync::Arc,
     time::{Duration, SystemTime},
 };
 
 use kukuri_application::catalogue::problems::BrowserProblem;
 use kukuri_domain::{UnixMs, encoding::lossy_text_of};
 use kukuri_node::{Failure, config::WebSettings, failure::not_written, home::replace_private};
+use parking_lot::Mutex;
 use rcgen::{CertificateParams, DnType, ExtendedKeyUsagePurpose, KeyPair};
 use rustls::{
     CertificateError, RootCertStore,
@@ -143,7 +144,7 @@ impl Certificate {
 
     /// Reads the files again if they have changed. While they do not fit together, the earlier pair stays.
     fn current(&self) -> Arc<CertifiedKey> {
-        let mut loaded = self.loaded.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut loaded = self.loaded.lock();
         let modified = [&*self.chain_file, &self.key_file].map(modified);
         if modified != loaded.modified {
             loaded.modified = modified;

@@ -3,10 +3,11 @@
 use std::{
     collections::HashMap,
     net::{IpAddr, Ipv6Addr},
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    sync::Arc,
     time::Duration,
 };
 
+use parking_lot::Mutex;
 use tokio::{
     sync::{OwnedSemaphorePermit, Semaphore},
     time::Instant,
@@ -49,7 +50,7 @@ impl Default for Rates {
 impl Rates {
     /// The slots for one more connection; `None` if there are too many.
     pub(crate) fn connect(&self, ip: IpAddr) -> Option<[OwnedSemaphorePermit; 2]> {
-        let own = usage(&mut self.addresses(), ip)?.connections.clone();
+        let own = usage(&mut self.addresses.lock(), ip)?.connections.clone();
         // The error says only that none is free.
         let take = |slots: Arc<Semaphore>| slots.try_acquire_owned().ok();
         Some([take(own)?, take(self.connections.clone())?])
@@ -57,7 +58,7 @@ impl Rates {
 
     /// Charges a request without a session. Returns whether it is allowed.
     pub(crate) fn charge(&self, ip: IpAddr) -> bool {
-        let mut addresses = self.addresses();
+        let mut addresses = self.addresses.lock();
         let now = Instant::now();
         let Some(usage) = usage(&mut addresses, ip) else {
             return false;
@@ -68,12 +69,6 @@ impl Rates {
             usage.refilled_at = refilled_at;
         }
         is_allowed
-    }
-
-    fn addresses(&self) -> MutexGuard<'_, HashMap<IpAddr, Usage>> {
-        self.addresses
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -127,7 +122,7 @@ mod tests {
             tokio::time::advance(Duration::from_millis(1)).await;
             assert!(rates.charge(number.to_be_bytes().into()));
         }
-        assert!(rates.addresses().len() <= ADDRESSES_MAX);
+        assert!(rates.addresses.lock().len() <= ADDRESSES_MAX);
         assert!(rates.connect(ip("192.0.2.1")).is_none());
     }
 }

@@ -3,7 +3,7 @@
 //! They run while the profile has no node, so they are no requests. Must never replace a profile that
 //! was used.
 
-use std::sync::{Arc, MutexGuard, PoisonError};
+use std::sync::Arc;
 
 use kukuri_application::{
     backup::{Archives as _, Replace, Restore},
@@ -17,6 +17,7 @@ use kukuri_bridge::{AppError, start::AppState};
 use kukuri_domain::PeerId;
 use kukuri_node::{Client, Failure, platform::SystemClock};
 use kukuri_wiring::{archive::BackupFiles, start::pairing_link};
+use parking_lot::MutexGuard;
 use zeroize::Zeroizing;
 
 use super::App;
@@ -111,7 +112,7 @@ impl App {
 
     /// The progress of the last backup that was opened, or of the last pairing.
     pub fn setup(&self) -> MutexGuard<'_, Progress> {
-        self.setup.lock().unwrap_or_else(PoisonError::into_inner)
+        self.setup.lock()
     }
 
     /// Cancels the setup before, and begins another.

@@ -6,7 +6,7 @@
 //! to each other, so every write begins with a look and ends with one.
 
 use std::collections::{HashSet, VecDeque};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use iroh::EndpointId;
@@ -16,6 +16,7 @@ use kukuri_domain::{
 };
 use kukuri_ports::Priority;
 use n0_mainline::{MutableItem, SigningKey};
+use parking_lot::Mutex;
 use rand::RngExt as _;
 use rand::seq::SliceRandom as _;
 use tokio::time::{Instant, sleep};
@@ -62,14 +63,14 @@ struct Enlisting<'a> {
 impl<'a> Enlisting<'a> {
     /// `None` while another call does it.
     fn begin(directories: &'a Directories, topic: SwarmId) -> Option<Self> {
-        let is_first = directories.enlisting().insert(topic);
+        let is_first = directories.enlisting.lock().insert(topic);
         is_first.then_some(Self { directories, topic })
     }
 }
 
 impl Drop for Enlisting<'_> {
     fn drop(&mut self) {
-        self.directories.enlisting().remove(&self.topic);
+        self.directories.enlisting.lock().remove(&self.topic);
     }
 }
 
@@ -185,7 +186,8 @@ impl Directories {
     /// Whether the directory lists this member alone. Polls only if no search has done so lately.
     pub(super) async fn is_listed_alone(&self, topic: SwarmId, now: UnixMs) -> bool {
         let is_trusted = self
-            .lone_records()
+            .lone_records
+            .lock()
             .current(topic, now)
             .is_some_and(|record| record.is_trusted(now));
         is_trusted || self.poll(topic, now).await
@@ -194,13 +196,13 @@ impl Directories {
     /// Asks one node whether the record that lists this member alone is still the latest. If it has changed or is
     /// missing, the record is forgotten: searches look the slot up again, and the next announcement writes it anew.
     pub(super) async fn poll(&self, topic: SwarmId, now: UnixMs) -> bool {
-        let Some(record) = self.lone_records().current(topic, now).cloned() else {
+        let Some(record) = self.lone_records.lock().current(topic, now).cloned() else {
             return false;
         };
         let republish = record.needs_republish(now);
         let client = self.tracker.client();
         let is_unchanged = client.poll(record.holder, &record.item, republish).await;
-        let mut records = self.lone_records();
+        let mut records = self.lone_records.lock();
         if !is_unchanged {
             records.remove(topic, Slot::first(now));
         } else if republish && let Some(record) = records.current(topic, now) {
@@ -217,7 +219,7 @@ impl Directories {
         timeout: Duration,
         read: impl Fn(PeerId) + Send,
     ) -> Result<Listing, PublishError> {
-        if !self.lone_records().take_turn(topic.swarm, now) {
+        if !self.lone_records.lock().take_turn(topic.swarm, now) {
             return Ok(Listing::NotNeeded);
         }
         // Nobody waits for this, so it goes the frugal way to the nearest nodes. The next look-up starts there.
@@ -226,16 +228,6 @@ impl Directories {
         let approach = unhurried.look(topic, slot, Width::Single, put_timeout(timeout));
         approach.await?.values.into_replicas().await?;
         unhurried.enlist(topic, slot, &[], now, timeout, read).await
-    }
-
-    fn lone_records(&self) -> MutexGuard<'_, LoneRecords> {
-        let records = self.lone_records.lock();
-        records.unwrap_or_else(PoisonError::into_inner)
-    }
-
-    fn enlisting(&self) -> MutexGuard<'_, HashSet<SwarmId>> {
-        let topics = self.enlisting.lock();
-        topics.unwrap_or_else(PoisonError::into_inner)
     }
 
     pub(super) fn own(&self) -> PeerId {
@@ -330,7 +322,7 @@ impl Directories {
             // A lone record is not renewed later, so it must lie on all of the nearest nodes now.
             let must_spread = is_alone && puts == 0;
             if found.lists(&own, since_minute) && !must_move && !must_spread {
-                let mut records = self.lone_records();
+                let mut records = self.lone_records.lock();
                 if let Some(item) = written.filter(|item| is_alone && found.seq == Some(item.seq()))
                     && let Some(holder) = look.values.holder_of(item.seq())
                 {

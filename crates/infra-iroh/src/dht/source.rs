@@ -3,7 +3,7 @@
 //!
 //! It must never decide whether or how often to look: the policy in the application does.
 
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
@@ -15,6 +15,7 @@ use kukuri_ports::{
     Announced, Announcement, CallStream, Candidate, CandidateStream, DhtView, DiscoveryView,
     PeerSource, Priority, Query, Reason, SourceError, TrafficView,
 };
+use parking_lot::Mutex;
 use tokio::time::Instant;
 use tracing::debug;
 
@@ -56,10 +57,6 @@ impl DhtSource {
         Self { stock, ..self }
     }
 
-    fn scopes(&self) -> MutexGuard<'_, Scopes> {
-        self.scopes.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     fn load(&self, priority: &Priority) -> Load {
         if self.tracker.client().is_busy(priority) {
             Load::Busy
@@ -73,7 +70,8 @@ impl DhtSource {
     /// Whether this announcement also goes into the slot of its minute.
     fn writes_minute_slot(&self, announcement: &Announcement) -> bool {
         let load = self.load(&announcement.priority);
-        self.scopes()
+        self.scopes
+            .lock()
             .writes_minute_slot(&announcement.topic, load, Instant::now())
     }
 
@@ -209,7 +207,10 @@ impl PeerSource for DhtSource {
 
     fn find(&self, query: Query) -> CandidateStream {
         let load = self.load(&query.priority);
-        let scope = self.scopes().for_search(&query.topic, load, Instant::now());
+        let scope = self
+            .scopes
+            .lock()
+            .for_search(&query.topic, load, Instant::now());
         let mut slots = vec![self.members(&query, &scope, load).boxed()];
         for offset in scope.minutes {
             let minute = query.now.minute().saturating_add_signed(*offset);

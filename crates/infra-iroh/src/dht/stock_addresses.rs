@@ -6,10 +6,7 @@
 //! The server learns who asks for whom. Must never ask it for an id that no tracker record of a public topic has named,
 //! never ask it on a node that does not use that company's relays anyway, and never publish there.
 
-use std::{
-    num::NonZeroUsize,
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
-};
+use std::{num::NonZeroUsize, sync::Arc};
 
 use futures_util::stream::BoxStream;
 use iroh::{
@@ -19,6 +16,7 @@ use iroh::{
 use kukuri_domain::{PeerId, TopicKeys, topic::Visibility};
 use kukuri_ports::{Candidate, NetworkError};
 use lru::LruCache;
+use parking_lot::Mutex;
 
 use crate::{NetworkConfig, NetworkMode, address::peer_id, dns::Resolver, endpoint::other};
 
@@ -65,7 +63,7 @@ impl StockAddresses {
             && is_of_tracker
             && topic.visibility == Visibility::Public
         {
-            let mut named = inner.named();
+            let mut named = inner.named.lock();
             for peer in candidate.listed.iter().chain([&candidate.peer]) {
                 named.put(*peer, ());
             }
@@ -78,16 +76,12 @@ impl StockAddresses {
         id: EndpointId,
     ) -> Option<BoxStream<'static, Result<Item, Error>>> {
         let inner = self.0.as_ref()?;
-        inner.named().get(&peer_id(id))?;
+        inner.named.lock().get(&peer_id(id))?;
         inner.server.resolve(id)
     }
 }
 
-impl Inner {
-    fn named(&self) -> MutexGuard<'_, LruCache<PeerId, ()>> {
-        self.named.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
+impl Inner {}
 
 #[cfg(test)]
 mod tests {

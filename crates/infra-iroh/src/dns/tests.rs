@@ -51,7 +51,13 @@ fn running_lookups(resolver: &Resolver) -> usize {
 }
 
 async fn wait_until_answered(resolver: &Resolver) {
-    let is_answered = || resolver.lock().iter().all(|(_, it)| it.pending.is_none());
+    let is_answered = || {
+        resolver
+            .names
+            .lock()
+            .iter()
+            .all(|(_, it)| it.pending.is_none())
+    };
     eventually("the answer", async || is_answered().then_some(())).await;
 }
 

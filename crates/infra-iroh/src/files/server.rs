@@ -3,10 +3,7 @@
 //! Owns the limits on connections and on streams that have not proved a topic yet. Must never keep a
 //! connection that carries no stream, and never let strangers keep a neighbour out.
 
-use std::{
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
-    time::Duration,
-};
+use std::{sync::Arc, time::Duration};
 
 use iroh::{
     endpoint::{Connection, VarInt},
@@ -17,6 +14,7 @@ use kukuri_domain::{
     wire::{FileFrame, FileRefusal},
 };
 use kukuri_ports::{AcceptedFileStream, Clock};
+use parking_lot::Mutex;
 use tokio::{
     sync::{Semaphore, mpsc},
     task::JoinSet,
@@ -86,13 +84,13 @@ impl FilesServer {
     /// The streams that are proved from now on. Ends the earlier receiver.
     pub(crate) fn subscribe(&self) -> mpsc::Receiver<AcceptedFileStream> {
         let (sender, receiver) = mpsc::channel(ACCEPTED_CAPACITY);
-        *self.0.accepted() = Some(sender);
+        *self.0.accepted.lock() = Some(sender);
         receiver
     }
 
     /// Ends the receiver.
     pub(crate) fn close(&self) {
-        *self.0.accepted() = None;
+        *self.0.accepted.lock() = None;
     }
 
     /// Serves a connection until it ends, or has been without a proved stream for too long.
@@ -189,7 +187,7 @@ impl Inner {
         let Some(topic) = self.handshake.topic_of(&self.topics, peer, &hello) else {
             return Ok(Outcome::Refused(FileRefusal::UnknownTopic));
         };
-        let Some(accepted) = self.accepted().clone() else {
+        let Some(accepted) = self.accepted.lock().clone() else {
             return Ok(Outcome::Refused(FileRefusal::NotHere));
         };
         let Ok(Ok(slot)) = timeout(ACCEPT_PATIENCE, accepted.reserve_owned()).await else {
@@ -202,9 +200,5 @@ impl Inner {
             .write(&FileFrame::Welcome(welcome).encode())
             .await?;
         Ok(Outcome::Welcomed(topic, slot))
-    }
-
-    fn accepted(&self) -> MutexGuard<'_, Option<mpsc::Sender<AcceptedFileStream>>> {
-        self.accepted.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -4,11 +4,7 @@
 //! an input is handled at once, under a lock, and its outputs go to an [`Outbox`] or a [`Delivery`], neither of which
 //! waits. Must never hold that lock across an await.
 
-use std::{
-    collections::HashMap,
-    fmt,
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
-};
+use std::{collections::HashMap, fmt, sync::Arc};
 
 use futures_util::{StreamExt as _, stream::FuturesUnordered};
 use iroh::{
@@ -25,6 +21,7 @@ use iroh_gossip::{
     },
 };
 use kukuri_domain::{SwarmId, limits::GOSSIP_MESSAGE_BYTES_MAX};
+use parking_lot::{Mutex, MutexGuard};
 use rand::rngs::StdRng;
 use tokio::{
     sync::Notify,
@@ -314,7 +311,7 @@ impl Driver {
 
     fn lock(&self) -> MutexGuard<'_, Table> {
         // If a peer's message makes the library panic, only that peer's reader ends.
-        self.0.table.lock().unwrap_or_else(PoisonError::into_inner)
+        self.0.table.lock()
     }
 }
 

@@ -5,12 +5,13 @@
 
 use std::{
     collections::{BTreeSet, HashMap, VecDeque},
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    sync::Arc,
     time::Duration,
 };
 
 use kukuri_domain::{PeerId, roster::RecognitionKey, topic::GroupId};
 use kukuri_ports::{GroupAsked, GroupReply, IncomingQuestion};
+use parking_lot::Mutex;
 use tokio::{
     sync::{OwnedSemaphorePermit, Semaphore, mpsc, oneshot},
     time::Instant,
@@ -49,10 +50,6 @@ impl Served {
         }
     }
 
-    fn members(&self) -> MutexGuard<'_, Arc<BTreeSet<PeerId>>> {
-        self.members.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// By which members of the topic recognise each other.
     pub(super) fn key(&self) -> &RecognitionKey {
         &self.key
@@ -71,7 +68,7 @@ impl Served {
     pub(super) fn may_show(&self) -> Option<OwnedSemaphorePermit> {
         // No permit is no room: the semaphore is never closed.
         let permit = self.showing.clone().try_acquire_owned().ok()?;
-        let mut shown_at = self.shown_at.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut shown_at = self.shown_at.lock();
         shown_at.retain(|at| at.elapsed() < MINUTE);
         if shown_at.len() >= SHOWN_PER_MINUTE_MAX {
             return None;
@@ -90,7 +87,7 @@ impl ServedGroups {
     pub(crate) fn serve(&self, group: GroupId) -> mpsc::Receiver<IncomingQuestion> {
         let (calls, taken) = mpsc::channel(CALLS_CAPACITY);
         let served = Served::new(group.recognition_key(), calls);
-        let mut table = self.lock();
+        let mut table = self.0.lock();
         table.retain(|_, served| !served.calls.is_closed());
         table.insert(group, Arc::new(served));
         taken
@@ -98,32 +95,28 @@ impl ServedGroups {
 
     /// Sets the endpoints that have a place in a served topic.
     pub(crate) fn set_members(&self, group: GroupId, endpoints: Arc<BTreeSet<PeerId>>) {
-        if let Some(served) = self.lock().get(&group) {
-            *served.members() = endpoints;
+        if let Some(served) = self.0.lock().get(&group) {
+            *served.members.lock() = endpoints;
         }
     }
 
     /// Whether `peer` has a place in any served topic.
     pub(super) fn has_member(&self, peer: PeerId) -> bool {
-        let table = self.lock();
+        let table = self.0.lock();
         let mut served = table.values().filter(|served| !served.calls.is_closed());
-        served.any(|served| served.members().contains(&peer))
+        served.any(|served| served.members.lock().contains(&peer))
     }
 
     /// The served topic whose key passes.
     pub(super) fn find(&self, passes: impl Fn(&RecognitionKey) -> bool) -> Option<Arc<Served>> {
-        let table = self.lock();
+        let table = self.0.lock();
         let mut served = table.values().filter(|served| !served.calls.is_closed());
         served.find(|served| passes(&served.key)).cloned()
     }
 
     /// Serves none any more.
     pub(crate) fn clear(&self) {
-        self.lock().clear();
-    }
-
-    fn lock(&self) -> MutexGuard<'_, HashMap<GroupId, Arc<Served>>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.0.lock().clear();
     }
 }
 

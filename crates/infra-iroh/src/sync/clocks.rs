@@ -2,12 +2,10 @@
 //!
 //! Must never decide anything by them: a peer says what it likes.
 
-use std::{
-    collections::HashMap,
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
-};
+use std::{collections::HashMap, sync::Arc};
 
 use kukuri_domain::{PeerId, UnixMs};
+use parking_lot::Mutex;
 
 /// Peers that are remembered; with more, all are forgotten and greet again.
 const PEERS_MAX: usize = 1_024;
@@ -23,7 +21,7 @@ impl PeerClocks {
         let ahead = i64::try_from(clock.0.saturating_sub(now.0)).unwrap_or(i64::MAX);
         let behind = i64::try_from(now.0.saturating_sub(clock.0)).unwrap_or(i64::MAX);
         let skew_ms = ahead - behind;
-        let mut peers = self.lock();
+        let mut peers = self.0.lock();
         if peers.len() >= PEERS_MAX && !peers.contains_key(&peer) {
             peers.clear();
         }
@@ -33,11 +31,7 @@ impl PeerClocks {
 
     /// How far ahead of ours the peer's clock was; `None` before it has greeted.
     pub(crate) fn skew_ms(&self, peer: &PeerId) -> Option<i64> {
-        self.lock().get(peer).copied()
-    }
-
-    fn lock(&self) -> MutexGuard<'_, HashMap<PeerId, i64>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.0.lock().get(peer).copied()
     }
 }
 

@@ -3,13 +3,11 @@
 //! Such a peer is asked without waiting for its next proof, which saves a round trip. Must never stand
 //! in for that proof: the answer counts only after it.
 
-use std::{
-    num::NonZeroUsize,
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
-};
+use std::{num::NonZeroUsize, sync::Arc};
 
 use kukuri_domain::{PeerId, SwarmId};
 use lru::LruCache;
+use parking_lot::Mutex;
 
 /// Proofs that are remembered. Forgetting one costs a round trip.
 const PROOFS_MAX: NonZeroUsize = NonZeroUsize::new(256).expect("it is not zero");
@@ -24,18 +22,14 @@ impl Proofs {
     }
 
     pub(super) fn contains(&self, peer: PeerId, swarm: SwarmId) -> bool {
-        self.lock().contains(&(peer, swarm))
+        self.0.lock().contains(&(peer, swarm))
     }
 
     pub(super) fn insert(&self, peer: PeerId, swarm: SwarmId) {
-        self.lock().put((peer, swarm), ());
+        self.0.lock().put((peer, swarm), ());
     }
 
     pub(super) fn remove(&self, peer: PeerId, swarm: SwarmId) {
-        self.lock().pop(&(peer, swarm));
-    }
-
-    fn lock(&self) -> MutexGuard<'_, LruCache<(PeerId, SwarmId), ()>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.0.lock().pop(&(peer, swarm));
     }
 }

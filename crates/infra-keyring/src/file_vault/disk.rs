@@ -160,7 +160,7 @@ struct Folder {
     #[cfg(unix)]
     handle: File,
     #[cfg(windows)]
-    _turn: std::sync::MutexGuard<'static, ()>,
+    _turn: parking_lot::MutexGuard<'static, ()>,
 }
 
 #[cfg(unix)]
@@ -189,10 +189,8 @@ impl Folder {
 #[cfg(windows)]
 impl Folder {
     fn lock(_path: &Path) -> io::Result<Self> {
-        static TURN: std::sync::Mutex<()> = std::sync::Mutex::new(());
-        let _turn = TURN
-            .lock()
-            .unwrap_or_else(std::sync::PoisonError::into_inner);
+        static TURN: parking_lot::Mutex<()> = parking_lot::Mutex::new(());
+        let _turn = TURN.lock();
         Ok(Self { _turn })
     }
 

@@ -13,11 +13,12 @@ mod secret_service;
 
 use std::{
     collections::HashMap,
-    sync::{Arc, LazyLock, Mutex, PoisonError},
+    sync::{Arc, LazyLock},
 };
 
 use keyring_core::{Entry, Error, api::CredentialStore};
 use kukuri_ports::VaultError;
+use parking_lot::Mutex;
 
 #[cfg(all(
     unix,
@@ -97,13 +98,13 @@ impl Keyring {
 
     /// Takes the connection that the last call kept.
     pub(super) fn take_connection(&self) -> Option<Arc<Store>> {
-        let mut idle = self.idle.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut idle = self.idle.lock();
         idle.take()
     }
 
     /// Keeps a working connection for the next call.
     pub(super) fn keep_connection(&self, store: Arc<Store>) {
-        *self.idle.lock().unwrap_or_else(PoisonError::into_inner) = Some(store);
+        *self.idle.lock() = Some(store);
     }
 
     /// An entry, which need not exist.

@@ -6,7 +6,7 @@
 use std::{
     collections::HashMap,
     sync::{
-        Arc, Mutex, MutexGuard, PoisonError,
+        Arc,
         atomic::{AtomicBool, AtomicU64, Ordering},
     },
 };
@@ -20,6 +20,7 @@ use kukuri_application::{
     views::{NodeEvent, TopicEvent},
 };
 use kukuri_domain::{TopicRef, UnixMs};
+use parking_lot::Mutex;
 use serde::{Serialize, de::DeserializeOwned};
 use serde_json::Value;
 use tokio::{
@@ -145,7 +146,7 @@ impl Remote {
 #[async_trait]
 impl RemoteNode for Remote {
     fn is_lost(&self) -> bool {
-        self.shared.lock().lost.is_some()
+        self.shared.waiting.lock().lost.is_some()
     }
 
     fn is_brief(&self) -> bool {
@@ -209,7 +210,7 @@ impl Shared {
         let id = self.next_id.fetch_add(1, Ordering::Relaxed);
         let (reply, answer) = oneshot::channel();
         {
-            let mut waiting = self.lock();
+            let mut waiting = self.waiting.lock();
             if let Some(error) = &waiting.lost {
                 return Err(error.clone());
             }
@@ -221,12 +222,8 @@ impl Shared {
         answer.await.map_err(|_| lost())?
     }
 
-    fn lock(&self) -> MutexGuard<'_, Waiting> {
-        self.waiting.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     fn take(&self, incoming: Incoming) {
-        let mut waiting = self.lock();
+        let mut waiting = self.waiting.lock();
         match incoming {
             Incoming::Event(params) => {
                 if let Some(subscriber) = waiting.subscribers.get(&params.subscription) {
@@ -260,7 +257,7 @@ impl Shared {
 
     /// Nobody can wait any more.
     fn lose(&self, error: &Failure) {
-        let mut waiting = self.lock();
+        let mut waiting = self.waiting.lock();
         let error = waiting.last_words.take().unwrap_or_else(|| error.clone());
         waiting.subscribers.clear();
         for (_, asked) in waiting.answers.drain() {
@@ -309,7 +306,7 @@ impl RemoteEvents for Subscription {
 impl Drop for Subscription {
     fn drop(&mut self) {
         let subscription = self.id;
-        self.shared.lock().subscribers.remove(&subscription);
+        self.shared.waiting.lock().subscribers.remove(&subscription);
         let line = request_line(
             None,
             &ConnectionRequest::Unsubscribe { subscription },

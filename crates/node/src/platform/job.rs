@@ -2,12 +2,9 @@
 //!
 //! Must never collect that child's exit status, which its caller waits for.
 
-use std::{
-    io,
-    sync::{Mutex, MutexGuard, PoisonError},
-    time::Duration,
-};
+use std::{io, time::Duration};
 
+use parking_lot::{Mutex, MutexGuard};
 use rustix::process::{
     Pid, Signal, WaitOptions, getpid, kill_process_group, test_kill_process_group, wait,
 };
@@ -89,5 +86,5 @@ fn send(signal: Signal) {
 }
 
 fn lock_group() -> MutexGuard<'static, Option<Pid>> {
-    GROUP.lock().unwrap_or_else(PoisonError::into_inner)
+    GROUP.lock()
 }

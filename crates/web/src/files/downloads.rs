@@ -4,7 +4,7 @@ use std::{
     collections::VecDeque,
     io::{self, SeekFrom},
     ops::Range,
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    sync::Arc,
     time::Duration,
 };
 
@@ -21,6 +21,7 @@ use kukuri_domain::{
     file::{MediaType, safe_name},
 };
 use kukuri_node::{Client, Failure};
+use parking_lot::Mutex;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use tokio::{
     fs::File,
@@ -107,7 +108,7 @@ impl Downloads {
 
     fn add(&self, browser: &BrowserId, download: Download, ttl: Duration) -> String {
         let secret = random_name();
-        let mut tickets = self.tickets();
+        let mut tickets = self.0.lock();
         if tickets.len() == TICKETS_MAX {
             tickets.pop_front();
         }
@@ -122,13 +123,9 @@ impl Downloads {
 
     fn find(&self, secret: &str, browser: &BrowserId) -> Option<Ticket> {
         let secret = blake3::hash(secret.as_bytes());
-        let tickets = self.tickets();
+        let tickets = self.0.lock();
         let ticket = tickets.iter().find(|ticket| ticket.secret == secret)?;
         (ticket.browser == *browser && Instant::now() < ticket.ends_at).then(|| ticket.clone())
-    }
-
-    fn tickets(&self) -> MutexGuard<'_, VecDeque<Ticket>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

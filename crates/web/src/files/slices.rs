@@ -5,7 +5,7 @@
 
 use std::{
     collections::{HashMap, VecDeque},
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    sync::Arc,
 };
 
 use axum::body::Body;
@@ -15,6 +15,7 @@ use kukuri_bridge::{
     AppError,
     draft_files::{FILES_MAX, Source},
 };
+use parking_lot::Mutex;
 use serde_json::{Value, json};
 use tokio::{fs::File, io::AsyncWriteExt as _, time::timeout};
 
@@ -60,14 +61,14 @@ pub(crate) struct SlicedUploads(Mutex<ByBrowser>);
 impl SlicedUploads {
     /// Forgets an upload, and deletes its bytes unless they are a file of a draft.
     pub(super) fn remove(&self, browser: &BrowserId, id: &str) {
-        if let Some(uploads) = self.all().get_mut(browser) {
+        if let Some(uploads) = self.0.lock().get_mut(browser) {
             uploads.retain(|(other, _)| other != id);
         }
     }
 
     /// An upload, and whether it is new.
     fn open(&self, browser: &BrowserId, id: &str) -> (Shared, bool) {
-        let mut all = self.all();
+        let mut all = self.0.lock();
         let uploads = all.entry(browser.clone()).or_default();
         let at = uploads.iter().position(|(other, _)| other == id);
         let known = at.and_then(|at| uploads.remove(at));
@@ -77,10 +78,6 @@ impl SlicedUploads {
         let progress = known.map(|(_, progress)| progress).unwrap_or_default();
         uploads.push_back((id.to_owned(), Arc::clone(&progress)));
         (progress, at.is_none())
-    }
-
-    fn all(&self) -> MutexGuard<'_, ByBrowser> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

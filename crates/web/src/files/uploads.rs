@@ -4,7 +4,7 @@ use std::{
     collections::HashMap,
     fs, io,
     path::{Path, PathBuf},
-    sync::{Arc, Mutex, PoisonError},
+    sync::Arc,
     time::Duration,
 };
 
@@ -22,6 +22,7 @@ use kukuri_bridge::{
 };
 use kukuri_domain::{file::safe_name, limits::FILE_BYTES_MAX};
 use kukuri_node::{Client, failure::not_written, size::size_text};
+use parking_lot::Mutex;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use tokio::{io::AsyncWriteExt as _, time::timeout};
@@ -58,7 +59,7 @@ impl Uploads {
     }
 
     pub(crate) fn of(&self, browser: &BrowserId) -> Arc<DraftFiles> {
-        let mut drafts = self.drafts.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut drafts = self.drafts.lock();
         // JavaScript counts exactly up to 2^53.
         let first = rand::random_range(0..1 << 52);
         let new = || Arc::new(DraftFiles::new(self.folder.clone()).numbered_after(first));

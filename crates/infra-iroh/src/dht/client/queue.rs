@@ -4,10 +4,11 @@
 //! goes first, and there the latest request: it is the topic that somebody has just opened.
 
 use std::collections::VecDeque;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
 use kukuri_ports::Priority;
 use n0_mainline::Id;
+use parking_lot::Mutex;
 use tokio::sync::oneshot;
 
 /// Look-ups that run at a time.
@@ -45,7 +46,7 @@ impl Queue {
     /// Waits for a slot. Dropping the future leaves the queue.
     pub(super) async fn acquire(&self, target: Id, priority: &Priority) -> Slot {
         let (slot, acquired) = oneshot::channel();
-        self.state().waiting.push_back(Waiter {
+        self.0.lock().waiting.push_back(Waiter {
             target,
             priority: priority.clone(),
             slot,
@@ -61,12 +62,12 @@ impl Queue {
         } else {
             BACKGROUND_BELOW
         };
-        self.state().running.len() >= limit
+        self.0.lock().running.len() >= limit
     }
 
     fn admit(&self) {
         loop {
-            let Some(waiter) = self.state().pop_next() else {
+            let Some(waiter) = self.0.lock().pop_next() else {
                 return;
             };
             let slot = Slot {
@@ -76,10 +77,6 @@ impl Queue {
             // If the waiter has just left, the slot drops and frees itself.
             let _ = waiter.slot.send(slot);
         }
-    }
-
-    fn state(&self) -> MutexGuard<'_, State> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -105,7 +102,7 @@ impl State {
 
 impl Drop for Slot {
     fn drop(&mut self) {
-        let mut state = self.queue.state();
+        let mut state = self.queue.0.lock();
         if let Some(index) = state.running.iter().position(|id| *id == self.target) {
             state.running.swap_remove(index);
         }

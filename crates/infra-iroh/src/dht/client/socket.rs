@@ -3,11 +3,12 @@
 use std::collections::HashMap;
 use std::io;
 use std::net::{Ipv4Addr, SocketAddr, SocketAddrV4};
+use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use n0_mainline::Id;
+use parking_lot::Mutex;
 use tokio::net::UdpSocket;
 use tokio::sync::oneshot;
 use tokio::task::JoinSet;
@@ -116,7 +117,7 @@ impl Socket {
         // Random, so that only somebody who saw the query can answer it.
         let id: TransactionId = rand::random();
         let (sender, reply) = oneshot::channel();
-        self.inner.pending().insert((to, id), sender);
+        self.inner.pending.lock().insert((to, id), sender);
         let _pending = Pending(&self.inner, (to, id));
         match self
             .inner
@@ -140,15 +141,11 @@ struct Pending<'a>(&'a Inner, Transaction);
 
 impl Drop for Pending<'_> {
     fn drop(&mut self) {
-        self.0.pending().remove(&self.1);
+        self.0.pending.lock().remove(&self.1);
     }
 }
 
 impl Inner {
-    fn pending(&self) -> MutexGuard<'_, HashMap<Transaction, oneshot::Sender<Reply>>> {
-        self.pending.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     async fn receive(self: Arc<Self>) {
         let mut buffer = [0; DATAGRAM_BYTES_MAX];
         loop {
@@ -168,7 +165,7 @@ impl Inner {
     fn deliver(&self, datagram: &[u8], from: SocketAddrV4) {
         self.traffic.received.add(datagram.len());
         if let Some(reply) = Reply::decode(datagram, *from.ip())
-            && let Some(sender) = self.pending().remove(&(from, reply.transaction))
+            && let Some(sender) = self.pending.lock().remove(&(from, reply.transaction))
         {
             // The caller may have stopped waiting in this moment.
             let _ = sender.send(reply);
