@@ -6,9 +6,8 @@
 use async_trait::async_trait;
 use kukuri_domain::{
     EventId, SignedEvent, UnixMs, is_deceptive,
-    language::Words,
     mailbox::{Address, RelayUrl},
-    words,
+    worded,
 };
 use serde::{Deserialize, Serialize};
 
@@ -97,43 +96,56 @@ pub enum FromRelay {
     Other(usize),
 }
 
-/// Why a relay cannot be used at the moment.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-#[serde(tag = "kind", rename_all = "snake_case")]
-#[error("{}", self.words().en)]
-#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
-pub enum RelayError {
-    /// It lacks TLS or has a private address, and `mailbox.allow` does not list it.
-    NotAllowed,
-    /// Its name resolves to 198.18.0.0/15, where some VPNs put every name.
-    FakeAddress,
-    /// The network mode `lan` dials no relay.
-    SwitchedOff,
-    /// No connection came about.
-    Unreachable {
-        /// The system's words, in English.
-        detail: String,
-    },
-    /// The connection has ended.
-    Closed,
-    /// It did not answer in time.
-    Silent,
-    /// It refused a parcel or a request.
-    Refused {
-        /// Its own words, on one line.
-        detail: String,
-    },
-    /// It asks for fewer parcels or requests.
-    RateLimited,
-    /// It accepted a parcel, and did not give back the right one.
-    NotKept,
-    /// It still gives out a parcel that was overwritten, so a deleted message would stay readable there.
-    KeepsOverwritten,
-    /// It sent too much that nobody asked for.
-    Flooding,
-    /// Its clock and this device's are so far apart that members refuse events across such a gap.
-    ClockDiffers,
+worded! {
+    /// Why a relay cannot be used at the moment. Its words follow the relay's name and a colon.
+    #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+    #[serde(tag = "kind", rename_all = "snake_case")]
+    #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+    pub enum RelayError {
+        /// It lacks TLS or has a private address, and `mailbox.allow` does not list it.
+        NotAllowed =>
+            "it is private or lacks TLS, and the setting mailbox.allow does not list it",
+            "非公開のアドレスか TLS なしのため、設定 mailbox.allow への追加が必要です";
+        /// Its name resolves to 198.18.0.0/15, where some VPNs put every name.
+        FakeAddress =>
+            "its name leads to 198.18.0.0/15, as some VPNs make every name do; exempt it in the VPN, or add it to the setting mailbox.allow",
+            "名前が 198.18.0.0/15 のアドレスに解決されます。一部の VPN はすべての名前をこの範囲に置き換えます。VPN の対象から外すか、設定 mailbox.allow に追加してください";
+        /// The network mode `lan` dials no relay.
+        SwitchedOff =>
+            "the network mode \"lan\" contacts no server",
+            "ネットワークモード「lan」ではサーバーに接続しません";
+        /// The connection could not be made. `detail` is the system's message, in English.
+        Unreachable { detail: String } =>
+            "it cannot be reached ({detail})",
+            "接続できません（{detail}）";
+        /// The connection has ended.
+        Closed => "the connection was closed", "接続が切れました";
+        /// It did not answer in time.
+        Silent => "it does not answer", "応答がありません";
+        /// It refused a parcel or a request. `detail` is its own message, on one line.
+        Refused { detail: String } =>
+            "it refuses, saying \"{detail}\"",
+            "拒否されました（「{detail}」）";
+        /// It asks for fewer parcels or requests.
+        RateLimited => "it asks to slow down", "送信の間隔を空けるよう求められました";
+        /// It accepted a parcel, and did not give back the right one.
+        NotKept => "it does not keep what it accepts", "受け付けたデータを保管していません";
+        /// It still gives out a parcel that was overwritten, so a deleted message would stay readable there.
+        KeepsOverwritten =>
+            "it still gives out what was overwritten",
+            "上書きしたデータを渡し続けます";
+        /// It sent too much that nobody asked for.
+        Flooding =>
+            "it sends too much that nobody asked for",
+            "要求していないデータを大量に送ってきます";
+        /// Its clock and this device's are so far apart that members refuse events across such a gap.
+        ClockDiffers =>
+            "its clock is more than ten minutes from this device's; with a wrong clock here, messages do not arrive",
+            "このデバイスと時計が 10 分以上ずれています。こちらの時計が違っていると、メッセージは届きません";
+    }
 }
+
+impl std::error::Error for RelayError {}
 
 impl RelayError {
     /// Classifies the reason of a refusal by its prefix (NIP-01).
@@ -150,54 +162,6 @@ impl RelayError {
     /// would annoy the relay or change nothing.
     pub fn is_outage(&self) -> bool {
         matches!(self, Self::Unreachable { .. } | Self::Closed | Self::Silent)
-    }
-
-    /// The error in every language, to follow the relay's name and a colon.
-    pub fn words(&self) -> Words {
-        match self {
-            Self::NotAllowed => words!(
-                "it is private or lacks TLS, and the setting mailbox.allow does not list it",
-                "非公開のアドレスか TLS なしのため、設定 mailbox.allow への追加が必要です"
-            ),
-            Self::FakeAddress => words!(
-                "its name leads to 198.18.0.0/15, as some VPNs make every name do; exempt it in the VPN, or add it to the setting mailbox.allow",
-                "名前が 198.18.0.0/15 のアドレスに解決されます。一部の VPN はすべての名前をこの範囲に置き換えます。VPN の対象から外すか、設定 mailbox.allow に追加してください"
-            ),
-            Self::SwitchedOff => words!(
-                "the network mode \"lan\" contacts no server",
-                "ネットワークモード「lan」ではサーバーに接続しません"
-            ),
-            Self::Unreachable { detail } => words!(
-                "it cannot be reached ({detail})",
-                "接続できません（{detail}）"
-            ),
-            Self::Closed => words!("the connection was closed", "接続が切れました"),
-            Self::Silent => words!("it does not answer", "応答がありません"),
-            Self::Refused { detail } => words!(
-                "it refuses, saying \"{detail}\"",
-                "拒否されました（「{detail}」）"
-            ),
-            Self::RateLimited => words!(
-                "it asks to slow down",
-                "送信の間隔を空けるよう求められました"
-            ),
-            Self::NotKept => words!(
-                "it does not keep what it accepts",
-                "受け付けたデータを保管していません"
-            ),
-            Self::KeepsOverwritten => words!(
-                "it still gives out what was overwritten",
-                "上書きしたデータを渡し続けます"
-            ),
-            Self::Flooding => words!(
-                "it sends too much that nobody asked for",
-                "要求していないデータを大量に送ってきます"
-            ),
-            Self::ClockDiffers => words!(
-                "its clock is more than ten minutes from this device's; with a wrong clock here, messages do not arrive",
-                "このデバイスと時計が 10 分以上ずれています。こちらの時計が違っていると、メッセージは届きません"
-            ),
-        }
     }
 }
 

@@ -1,23 +1,23 @@
 //! The causes that `kukuri doctor` and `kukuri explain` can name as the first thing to mend.
 //!
 //! Several checks may fail for one reason, so the causes are ordered from the most basic to the most remote, and only
-//! the first is reported. Programs know each cause by its code, which must never be renamed. `words` has their texts.
+//! the first is reported. Programs know each cause by its code, which must never be renamed. `table` lists them.
 
-mod words;
+mod table;
 
 use serde::{Deserialize, Serialize};
 
 use crate::catalogue::{Remedy, Words};
+
+pub use table::Cause;
 
 /// The result of a diagnosis, as JSON carries it. All fields are empty if nothing has to be mended.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Conclusion {
     /// The first thing that has to be mended, in English; `None` if nothing has to.
-    #[serde(default)]
     pub cause: Option<String>,
     /// How to mend it, in English.
-    #[serde(default)]
     pub remedy: Option<String>,
     /// The code of the cause, for programs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -31,11 +31,11 @@ pub struct Conclusion {
     )]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub diagnosis: Option<Diagnosis>,
-    /// The cause in every language. `None` from an older node.
+    /// The cause in every language. `None` if there is none, and in the form that `--json` prints.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub cause_words: Option<Words>,
-    /// The remedy in every language, without commands. `None` from an older node.
+    /// The remedy in every language, without commands. `None` whenever `cause_words` is.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub remedy_words: Option<Words>,
@@ -106,188 +106,6 @@ impl From<Cause> for Diagnosis {
         let advice = None;
         Self { cause, advice }
     }
-}
-
-macro_rules! causes {
-    ($($(#[$doc:meta])* $name:ident = $code:literal,)*) => {
-        /// Something that has to be mended. Of several causes the first in this list is reported, because the later
-        /// ones may follow from it.
-        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-        #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
-        pub enum Cause {
-            $($(#[$doc])* #[serde(rename = $code)] $name,)*
-        }
-
-        impl Cause {
-            /// Every cause.
-            pub const ALL: &[Cause] = &[$(Cause::$name),*];
-
-            /// The word in JSON.
-            pub fn code(self) -> &'static str {
-                match self {
-                    $(Cause::$name => $code,)*
-                }
-            }
-        }
-    };
-}
-
-causes! {
-    /// The disk is full.
-    DiskFull = "disk_full",
-    /// The database cannot be written.
-    ReadOnly = "read_only",
-    /// The database is damaged.
-    DatabaseDamaged = "database_damaged",
-    /// A newer version made the database.
-    OldProgram = "old_program",
-    /// The database cannot be used.
-    Database = "database",
-    /// The disk has less free space than `storage.disk_free_min`.
-    DiskLow = "disk_low",
-
-    /// The keyring is locked.
-    KeyringLocked = "keyring_locked",
-    /// The keyring does not answer in time.
-    KeyringSlow = "keyring_slow",
-    /// There is no keyring.
-    NoKeyring = "no_keyring",
-    /// The keys cannot be read.
-    Keys = "keys",
-
-    /// Another program has the profile.
-    ProfileInUse = "profile_in_use",
-    /// The running node and this program are of different versions.
-    NodeVersion = "node_version",
-    /// The running node does not answer.
-    Node = "node",
-    /// Something killed the last node.
-    NodeKilled = "node_killed",
-    /// A configured port is taken.
-    PortTaken = "port_taken",
-    /// The node listens on an interface that does not lead to the others.
-    WrongInterface = "wrong_interface",
-
-    /// The clock is ahead: others refuse what is written here.
-    ClockAhead = "clock_ahead",
-    /// The clock is behind: what others write comes late.
-    ClockBehind = "clock_behind",
-
-    /// The DNS server gives an address for a name that does not exist.
-    FalseNames = "false_names",
-    /// The proxy does not open a tunnel to a relay.
-    Proxy = "proxy",
-    /// No relay answers directly, and the environment names a proxy that a node cannot use.
-    ProxyIgnored = "proxy_ignored",
-    /// The certificate of a relay is not trusted.
-    RelayCertificate = "relay_certificate",
-    /// There is no way to the internet.
-    NoInternet = "no_internet",
-    /// No interface is up but the loopback.
-    NoNetwork = "no_network",
-    /// The network lets no UDP through.
-    UdpBlocked = "udp_blocked",
-    /// The DHT cannot be reached.
-    Dht = "dht",
-
-    /// Somebody removed this device from a private topic.
-    Removed = "removed",
-    /// The invite to a private topic has expired.
-    InviteEnded = "invite_ended",
-    /// The invite was withdrawn.
-    InviteWithdrawn = "invite_withdrawn",
-    /// Somebody else has used the invite.
-    InviteUsed = "invite_used",
-    /// This device does not belong to a private topic.
-    NotInTopic = "not_in_topic",
-    /// A member's device refuses this one. It was restored from a backup, and its membership log does not list this
-    /// device.
-    UnknownToMember = "unknown_to_member",
-    /// This device has joined by a shared secret, and only looks for the others in ways that cannot bring such machines
-    /// together, such as `network.peers`.
-    SecretNeedsDiscovery = "secret_needs_discovery",
-    /// The members of a private topic encrypt with another secret than this device does.
-    OtherSecret = "other_secret",
-    /// This device belongs to a private topic, and lacks its secret.
-    NoSecretYet = "no_secret_yet",
-    /// A peer answers this device's request to enter, but sends no membership log: it is busy, has left, or does not
-    /// know the invite.
-    NoLogYet = "no_log_yet",
-    /// No member of a private topic has answered yet.
-    NoMemberOnline = "no_member_online",
-
-    /// Members speak another version of the protocol.
-    OtherVersion = "other_version",
-    /// A peer answers, and is not in the topic.
-    PeerElsewhere = "peer_elsewhere",
-    /// The network lets no UDP through, and a relay works.
-    RelayOnly = "relay_only",
-    /// The network has only IPv6, and the DHT needs IPv4.
-    OnlyIpv6 = "only_ipv6",
-    /// A relay demands another version of its protocol.
-    RelayVersion = "relay_version",
-    /// A relay answers, and refuses the handshake.
-    RelayRefuses = "relay_refuses",
-    /// No relay can be reached.
-    RelayDown = "relay_down",
-    /// Members were found, and nothing gets through to them.
-    NoWayThrough = "no_way_through",
-    /// Members were found, and the search for their addresses ran out of time.
-    SearchTimedOut = "search_timed_out",
-    /// Members were found, and have published no address.
-    NoAddress = "no_address",
-    /// The LAN has nodes of kukuri, and none of them advertises the topic. Its name may be mistyped, or a clock may be
-    /// wrong.
-    NameOrClock = "name_or_clock",
-    /// Every way of finding members is switched off.
-    AllOff = "all_off",
-
-    /// A check of `doctor` did not end.
-    CheckHangs = "check_hangs",
-
-    /// One of the user's devices was removed, and the checklist for shutting it out has open steps.
-    LostDevice = "lost_device",
-
-    /// Browsers are signed in, and their port cannot be opened.
-    WebClosed = "web_closed",
-    /// The certificate for browsers has expired.
-    WebCertificate = "web_certificate",
-    /// The public address for browsers does not lead to this node.
-    WebPublicUrl = "web_public_url",
-    /// The port for browsers is configured on the loopback, without a proxy.
-    WebLoopback = "web_loopback",
-    /// The host of the web app lacks a file, or has a version that does not fit.
-    WebApp = "web_app",
-
-    /// Browsers want notifications, and no contact address is configured for push services.
-    PushContact = "push_contact",
-    /// A push service did not take the last notification of a browser.
-    PushFailed = "push_failed",
-
-    /// The clock is wrong, but not by so much that others refuse this device's events.
-    ClockOff = "clock_off",
-    /// Some of the user's posts are dated in the future, and no member has them.
-    DatedAhead = "dated_ahead",
-    /// The DHT needs more time than it gets.
-    TimeLimit = "time_limit",
-    /// No configured Pkarr relay answers.
-    PkarrRelayDown = "pkarr_relay_down",
-    /// Multicast is not possible.
-    Multicast = "multicast",
-    /// A relay limits how fast this node sends.
-    RelayLimits = "relay_limits",
-    /// The clocks of this machine and of a member differ.
-    ClocksDiffer = "clocks_differ",
-    /// The clock of a member is wrong.
-    ClockOfMember = "clock_of_member",
-    /// This device has joined by a shared secret, and has never met anybody. The name or the secret may be mistyped.
-    NobodyWithSecret = "nobody_with_secret",
-    /// No member has answered since this device was restored from a backup, or joined with an owner key from a file.
-    Unanswered = "unanswered",
-    /// A private topic has other members, and none of them is online.
-    MembersOffline = "members_offline",
-    /// Nobody else is there.
-    NobodyElse = "nobody_else",
 }
 
 impl Cause {

@@ -28,7 +28,6 @@ mod table;
 mod attachments;
 mod backups;
 mod browsers;
-mod codes;
 mod communities;
 mod devices;
 mod fields;

@@ -42,6 +42,9 @@ fn every<T: DeserializeOwned + Debug>() -> Vec<T> {
     for flag in ["is_usable", "by_dht", "by_relays", "by_mailboxes"] {
         fields[flag] = json!(true);
     }
+    for size in ["own", "kept", "private"] {
+        fields[size] = json!("1 GB");
+    }
     fields["pause"] = json!("restored");
     fields["people"] = json!(["ken"]);
     let example = |kind: &str| {

@@ -20,7 +20,10 @@ import { ConnectionView } from "./ConnectionView";
 const rows = (file: string, row: RegExp) =>
   [...readFileSync(`../${file}`, "utf8").matchAll(row)].map((match) => match.slice(1));
 
-const CAUSES = rows("crates/application/src/catalogue/causes.rs", /^ {4}\w+ = "(\w+)",$/gm).flat();
+const CAUSES = rows(
+  "crates/application/src/catalogue/causes/table.rs",
+  /^ {4}\w+ = "(\w+)",$/gm,
+).flat();
 
 /** A conclusion as Rust sends it. Its plain remedy names a command, which the window must not show. */
 const conclusion = (code: string): Conclusion => ({
