@@ -399,11 +399,7 @@ impl Devices {
         self.preferences.merge_founders(&shared.topic).await?;
         writes.extend(self.merge_readings(&entries, shared).await?);
         writes.extend(self.merge_bookmarks(&entries.bookmarks, shared).await?);
-        writes.extend(self.merge_declined(&entries.declined).await?);
-        writes.extend(
-            self.merge_declined_requests(&entries.declined_requests)
-                .await?,
-        );
+        writes.extend(self.merge_declined(&entries.declined_requests).await?);
         // Publish the base for this device's next merge.
         let now: BTreeSet<String> = local.keys().map(Item::short).collect();
         if before != Some(&now) {

@@ -9,7 +9,7 @@ use std::{
 };
 
 use kukuri_domain::{
-    DeviceId, EntryKey, EntryValue, EventId, TopicId, TopicName, UnixMs, roster::MemberKey,
+    DeviceId, EntryKey, EntryValue, EventId, TopicId, TopicName, roster::MemberKey,
 };
 use serde::de::DeserializeOwned;
 
@@ -40,10 +40,7 @@ pub(super) const READING: &str = "reading/";
 /// Key prefix of a bookmark. The ids of the topic and the post follow.
 pub(super) const BOOKMARK: &str = "bookmark/";
 
-/// Key prefix of the time at which a request for a direct message was declined. The id of its event follows.
-pub(super) const DECLINED: &str = "declined/";
-
-/// Key prefix of a copy of a declined request, for devices that never received it. The id of its event follows.
+/// Key prefix of a copy of a declined request for a direct message. The id of its event follows.
 pub(super) const DECLINED_REQUEST: &str = "declined-request/";
 
 const ENTRIES_PER_PAGE: u32 = 500;
@@ -63,8 +60,6 @@ pub(crate) struct Entries {
     pub(super) bookmarks: BTreeMap<(TopicId, EventId), BookmarkRecord>,
     /// The topics and muted authors that each device had at its last sync, as shortened ids (`Item::short`).
     pub(super) last: BTreeMap<DeviceId, BTreeSet<String>>,
-    /// The requests for a direct message that were declined, and when.
-    pub(super) declined: BTreeMap<EventId, UnixMs>,
     /// Copies of the declined requests. Each is kept for as long as declining hides further requests of its sender.
     pub(super) declined_requests: BTreeMap<EventId, ReceivedRequest>,
     /// The person's member keys of other topics, encrypted so that only full devices can read them.
@@ -151,8 +146,6 @@ impl Devices {
                     all.bookmarks.insert((record.topic, record.post), record);
                 } else if let Some((device, last)) = parse_entry(LAST, &entry.key, value) {
                     all.last.insert(device, last);
-                } else if let Some((request, at)) = parse_entry(DECLINED, &entry.key, value) {
-                    all.declined.insert(request, at);
                 } else if let Some((id, request)) = parse_entry(DECLINED_REQUEST, &entry.key, value)
                 {
                     all.declined_requests.insert(id, request);

@@ -6,11 +6,7 @@ use std::collections::BTreeMap;
 
 use kukuri_domain::{EventId, TopicId, UnixMs};
 
-use super::{
-    Devices, PrivateTopic, bookmarks,
-    entries::{DECLINED, DECLINED_REQUEST},
-    json, write,
-};
+use super::{Devices, PrivateTopic, bookmarks, entries::DECLINED_REQUEST, json, write};
 use crate::{
     Failure,
     engine::{
@@ -51,37 +47,11 @@ impl Devices {
         unpublished.map(bookmarks::write).collect()
     }
 
-    /// Declines the requests that another device has declined. Returns the entries to write for those declined here.
-    pub(super) async fn merge_declined(
-        &self,
-        theirs: &BTreeMap<EventId, UnixMs>,
-    ) -> Result<Vec<EntryWrite>, Failure> {
-        let local = self.engine.local();
-        let now = self.ports.clock.now().unix;
-        let mut writes = Vec::new();
-        for request in all_received(self.ports.store.as_ref()).await? {
-            match (request.answer, theirs.get(&request.id)) {
-                (None, Some(at)) => local.answer(&request, Answer::Declined(*at)).await?,
-                // The request was declined here, and the others do not know yet. The entry expires with the request.
-                (Some(Answer::Declined(at)), None) if request.until > now => {
-                    let declined = write(&format!("{DECLINED}{}", request.id), Some(json(&at)?))?;
-                    writes.push(EntryWrite {
-                        ttl_ms: Some(request.until.0 - now.0),
-                        ..declined
-                    });
-                }
-                _ => {}
-            }
-        }
-        Ok(writes)
-    }
-
-    /// Like [`merge_declined`](Self::merge_declined), but also for requests that never arrived here or have expired.
+    /// Declines the requests that another device has declined, also those that never arrived here or have expired.
     ///
-    /// Declining hides further requests of that person for a time, so every device needs to know of it. Older versions
-    /// know only the entries of `merge_declined`. Returns the entries to write for the requests that were declined
-    /// here.
-    pub(super) async fn merge_declined_requests(
+    /// Declining hides further requests of that person for a time, so every device needs to know of it. Returns the
+    /// entries to write for the requests that were declined here.
+    pub(super) async fn merge_declined(
         &self,
         theirs: &BTreeMap<EventId, ReceivedRequest>,
     ) -> Result<Vec<EntryWrite>, Failure> {
