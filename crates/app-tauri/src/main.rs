@@ -132,8 +132,7 @@ fn main() -> ExitCode {
             let app = App::new(home, args.set, args.log, args.named, at_login);
             run(app, &launch)
         }
-        Err(error) => {
-            let failure = kukuri_node::Failure::from(error);
+        Err(failure) => {
             let hint = failure.hint.as_deref().unwrap_or_default();
             report(&format!("{failure}\n  do: {hint}"));
             ExitCode::from(2)

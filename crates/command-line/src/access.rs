@@ -38,7 +38,7 @@ pub fn home_of(args: &ProfileArgs) -> Result<Home, Failure> {
         .home
         .as_deref()
         .filter(|folder| !folder.as_os_str().is_empty());
-    Ok(Home::locate(folder, &args.profile)?)
+    Home::locate(folder, &args.profile)
 }
 
 /// Takes the lock of a profile for a command that works on its keys, and starts the log.
@@ -144,5 +144,5 @@ fn start_log(args: &ProfileArgs, place: &Place, screen: &LogScreen) -> Result<()
         .is_some()
         .then(|| logs::Writer::new(screen.clone()));
     let settings = &place.settings.log;
-    Ok(logs::start(&place.home, &options, settings, screen)?)
+    logs::start(&place.home, &options, settings, screen)
 }

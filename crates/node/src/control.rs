@@ -65,19 +65,6 @@ impl Greeted {
     }
 }
 
-/// Why a control socket is not served.
-#[derive(Debug, Error)]
-pub enum ControlError {
-    /// It cannot be made.
-    #[error("the control socket {socket} cannot be made: {source}")]
-    Listen {
-        /// Where.
-        socket: SocketPath,
-        /// Why.
-        source: io::Error,
-    },
-}
-
 /// Why a node that seems to run cannot be used.
 #[derive(Debug, Error)]
 pub enum AttachError {

@@ -1,17 +1,15 @@
-//! Turns the errors of this crate into failures: configuration, profile folder, lock, log and socket.
+//! Turns the errors of this crate into failures: configuration, lock and socket.
 
 use std::{io, path::Path};
 
 pub use kukuri_application::catalogue::failure::{Code, Exit, Failure};
-use kukuri_application::catalogue::problems::{FileProblem, FileRemedy, KeyProblem, NodeProblem};
+use kukuri_application::catalogue::problems::{FileProblem, FileRemedy, NodeProblem};
 
 use crate::{
-    ConfigError, Home, HomeError, IdentityFileError, LockError, ProfileLock,
+    ConfigError, Home, LockError, ProfileLock,
     config::TYPED,
-    control::{AttachError, ControlError, HELLO_MAX, PROTOCOL},
-    home::{PROFILE_CHARS_MAX, is_full},
-    identity_file,
-    logs::LogError,
+    control::{AttachError, HELLO_MAX, PROTOCOL},
+    home::is_full,
 };
 
 /// Names the process that holds the profile.
@@ -84,64 +82,6 @@ impl From<ConfigError> for Failure {
     }
 }
 
-impl From<HomeError> for Failure {
-    fn from(error: HomeError) -> Self {
-        match error {
-            HomeError::NoHomeDirectory(_) => FileProblem::NoHomeFolder.into(),
-            HomeError::ProfileName(name) => {
-                let chars_max = PROFILE_CHARS_MAX;
-                FileProblem::InvalidProfileName { name, chars_max }.into()
-            }
-            HomeError::DeviceName(ref name) => {
-                Self::from(HomeError::ProfileName(name.clone())).detail(error.to_string())
-            }
-            HomeError::NotAFolder { path } => {
-                let path = path.display().to_string();
-                FileProblem::NotAFolder { path }.into()
-            }
-            HomeError::BrokenLink { path, target } => {
-                let path = path.display().to_string();
-                let target = target.display().to_string();
-                FileProblem::BrokenLink { path, target }.into()
-            }
-            HomeError::NotWritable { path, source } => not_written(&path, &source),
-        }
-    }
-}
-
-impl From<IdentityFileError> for Failure {
-    fn from(error: IdentityFileError) -> Self {
-        let problem = match &error {
-            IdentityFileError::Access { path, .. } => FileProblem::ProfileFileInaccessible {
-                path: path.display().to_string(),
-            },
-            IdentityFileError::Damaged { path, why } => FileProblem::ProfileFileDamaged {
-                path: path.display().to_string(),
-                cause: why.clone(),
-            },
-            IdentityFileError::NewerVersion { path, version } => FileProblem::NewerProfileFile {
-                path: path.display().to_string(),
-                found: *version,
-                known: identity_file::VERSION,
-            },
-            IdentityFileError::Random(_) => return Self::caused(KeyProblem::NoRandomBytes, &error),
-        };
-        Self::caused(problem, &error)
-    }
-}
-
-impl From<LogError> for Failure {
-    fn from(error: LogError) -> Self {
-        match error {
-            LogError::Home(error) => error.into(),
-            LogError::Filter { origin, text } => {
-                let origin = origin.to_owned();
-                FileProblem::InvalidLogLevel { origin, text }.into()
-            }
-        }
-    }
-}
-
 impl From<AttachError> for Failure {
     fn from(error: AttachError) -> Self {
         Self::from(match error {
@@ -158,14 +98,6 @@ impl From<AttachError> for Failure {
             },
             AttachError::Refused(why) => NodeProblem::NodeRefused { cause: why.message },
         })
-    }
-}
-
-impl From<ControlError> for Failure {
-    fn from(ControlError::Listen { socket, source }: ControlError) -> Self {
-        let socket = socket.to_string();
-        let cause = source.to_string();
-        NodeProblem::SocketNotMade { socket, cause }.into()
     }
 }
 
@@ -199,6 +131,6 @@ mod tests {
             holder: "process 1 (x)".into(),
         };
         check(in_use.into(), 4);
-        check(HomeError::NotAFolder { path: "x".into() }.into(), 7);
+        check(FileProblem::NotAFolder { path: "x".into() }.into(), 7);
     }
 }

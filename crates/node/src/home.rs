@@ -14,9 +14,11 @@ use std::{
 };
 
 use etcetera::BaseStrategy as _;
+use kukuri_application::catalogue::problems::FileProblem;
 use kukuri_domain::file::safe_name;
 use rand::RngExt as _;
-use thiserror::Error;
+
+use crate::failure::{Failure, not_written};
 
 /// The name of the program's folders.
 const PROGRAM: &str = "kukuri";
@@ -33,45 +35,7 @@ const PORT_ATTEMPTS: usize = 20;
 
 /// Longest name of a profile, in characters: with the folder's path it must stay far below the
 /// 107 bytes of a socket's path.
-pub(crate) const PROFILE_CHARS_MAX: usize = 32;
-
-/// Why a profile's folder cannot be used.
-#[derive(Debug, Error)]
-pub enum HomeError {
-    /// The user has no home directory.
-    #[error("the home directory of this user is not known")]
-    NoHomeDirectory(#[source] etcetera::HomeDirError),
-    /// The name cannot be the name of a folder everywhere.
-    #[error(
-        "'{0}' is not a profile name: use 1 to {PROFILE_CHARS_MAX} letters a-z, digits, '-' or '_'"
-    )]
-    ProfileName(String),
-    /// The profile's name is that of a device, such as `con` or `nul`.
-    #[error("Windows reserves the name '{0}' for a device")]
-    DeviceName(String),
-    /// There is something else where the folder should be.
-    #[error("{} is not a folder", path.display())]
-    NotAFolder {
-        /// Where.
-        path: PathBuf,
-    },
-    /// A link leads nowhere.
-    #[error("{} is a link to {}, which is not there", path.display(), target.display())]
-    BrokenLink {
-        /// The link.
-        path: PathBuf,
-        /// Where it leads.
-        target: PathBuf,
-    },
-    /// The folder or a file in it cannot be made, read or written.
-    #[error("{} cannot be written: {source}", path.display())]
-    NotWritable {
-        /// What.
-        path: PathBuf,
-        /// Why.
-        source: io::Error,
-    },
-}
+const PROFILE_CHARS_MAX: usize = 32;
 
 /// A path that begins with `~/` leads into the user's home folder, also where no shell has read it:
 /// in a configuration file, and in a variable that a service manager sets.
@@ -101,16 +65,24 @@ impl Home {
     /// user's homes for data, configuration and state.
     ///
     /// # Errors
-    /// [`HomeError::ProfileName`], [`HomeError::DeviceName`], [`HomeError::NoHomeDirectory`].
-    pub fn locate(folder: Option<&Path>, profile: &str) -> Result<Self, HomeError> {
+    /// When the name is not allowed, or the user has no home folder.
+    pub fn locate(folder: Option<&Path>, profile: &str) -> Result<Self, Failure> {
         let is_plain =
             |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-' || c == '_';
         let length = profile.chars().count();
+        let refused = || {
+            Failure::from(FileProblem::InvalidProfileName {
+                name: profile.to_owned(),
+                chars_max: PROFILE_CHARS_MAX,
+            })
+        };
         if length == 0 || length > PROFILE_CHARS_MAX || !profile.chars().all(is_plain) {
-            return Err(HomeError::ProfileName(profile.to_owned()));
+            return Err(refused());
         }
         if cfg!(windows) && safe_name(profile) != profile {
-            return Err(HomeError::DeviceName(profile.to_owned()));
+            return Err(refused().detail(format!(
+                "Windows reserves the name '{profile}' for a device"
+            )));
         }
         let profile = profile.to_owned();
         if let Some(folder) = folder {
@@ -122,7 +94,7 @@ impl Home {
                 state: folder,
             });
         }
-        let base = etcetera::choose_base_strategy().map_err(HomeError::NoHomeDirectory)?;
+        let base = etcetera::choose_base_strategy().map_err(|_| FileProblem::NoHomeFolder)?;
         // Only where the specification of XDG holds there is a folder for state.
         let state = base.state_dir().unwrap_or_else(|| base.data_dir());
         Ok(Self {
@@ -198,8 +170,8 @@ impl Home {
     /// Checks that no part of the profile lies behind a link to nothing. A node would take it for lost.
     ///
     /// # Errors
-    /// [`HomeError::BrokenLink`].
-    pub fn check_links(&self) -> Result<(), HomeError> {
+    /// When a link leads nowhere.
+    pub fn check_links(&self) -> Result<(), Failure> {
         let parts = [
             self.database(),
             self.names_file(),
@@ -213,8 +185,8 @@ impl Home {
     /// empty or a profile already; in any other folder only our own files are closed.
     ///
     /// # Errors
-    /// [`HomeError::BrokenLink`], [`HomeError::NotAFolder`], [`HomeError::NotWritable`].
-    pub fn create(&self) -> Result<(), HomeError> {
+    /// When a link leads nowhere, a file is in the way, or the folder cannot be written.
+    pub fn create(&self) -> Result<(), Failure> {
         self.check_links()?;
         make_folder(&self.data)?;
         let closed = is_ours(&self.data).and_then(|is_ours| close_folder(&self.data, is_ours));
@@ -225,8 +197,8 @@ impl Home {
     /// and the router's mapping find it again after a restart.
     ///
     /// # Errors
-    /// [`HomeError::NotWritable`].
-    pub fn port(&self) -> Result<u16, HomeError> {
+    /// When the port cannot be read or recorded.
+    pub fn port(&self) -> Result<u16, Failure> {
         let path = self.data.join("port");
         let kept = match fs::read_to_string(&path) {
             // Another content is replaced by a new port.
@@ -282,13 +254,16 @@ pub fn read_if_present(path: &Path) -> io::Result<Option<Vec<u8>>> {
 }
 
 /// Fails if the path, or a folder above it, is a link to nothing.
-fn check_link(path: &Path) -> Result<(), HomeError> {
+fn check_link(path: &Path) -> Result<(), Failure> {
     let mut missing = path
         .ancestors()
         .take_while(|part| matches!(part.try_exists(), Ok(false)));
     // Only a link can be read so.
     match missing.find_map(|part| Some((part.to_owned(), part.read_link().ok()?))) {
-        Some((path, target)) => Err(HomeError::BrokenLink { path, target }),
+        Some((path, target)) => Err(Failure::from(FileProblem::BrokenLink {
+            path: path.display().to_string(),
+            target: target.display().to_string(),
+        })),
         None => Ok(()),
     }
 }
@@ -408,21 +383,21 @@ pub(crate) fn close_to_others(_file: &File) -> io::Result<()> {
     Ok(())
 }
 
-fn make_folder(path: &Path) -> Result<(), HomeError> {
+fn make_folder(path: &Path) -> Result<(), Failure> {
     match private_folder_builder().recursive(true).create(path) {
         Ok(()) => Ok(()),
         Err(error) => Err(match blocking_file(path) {
-            Some(path) => HomeError::NotAFolder { path },
+            Some(path) => FileProblem::NotAFolder { path }.into(),
             None => not_writable(path)(error),
         }),
     }
 }
 
 /// The part of the path that exists and is no folder.
-fn blocking_file(path: &Path) -> Option<PathBuf> {
+fn blocking_file(path: &Path) -> Option<String> {
     path.ancestors()
         .find(|part| part.exists() && !part.is_dir())
-        .map(Path::to_owned)
+        .map(|part| part.display().to_string())
 }
 
 /// Whether a folder holds nothing, or a profile.
@@ -444,9 +419,8 @@ fn close_folder(folder: &Path, is_ours: bool) -> io::Result<()> {
 #[cfg(windows)]
 use crate::platform::acl::close_folder;
 
-fn not_writable(path: &Path) -> impl FnOnce(io::Error) -> HomeError + use<> {
-    let path = path.to_owned();
-    move |source| HomeError::NotWritable { path, source }
+fn not_writable(path: &Path) -> impl FnOnce(io::Error) -> Failure {
+    move |error| not_written(path, &error)
 }
 
 #[cfg(test)]
@@ -539,20 +513,23 @@ mod tests {
         let file = base.path().join("file");
         fs::write(&file, "x").expect("written");
         for folder in [file.clone(), file.join("below")] {
-            match home(&folder).create() {
-                Err(HomeError::NotAFolder { path }) => assert_eq!(path, file),
-                other => panic!("expected NotAFolder, got {other:?}"),
-            }
+            let path = file.display().to_string();
+            assert_eq!(
+                home(&folder).create(),
+                Err(FileProblem::NotAFolder { path }.into())
+            );
         }
     }
 
     #[test]
     fn profile_names_stay_inside_the_data_home() {
         for bad in ["", "..", "a/b", "Ä", "A", &"x".repeat(33)] {
-            assert!(
-                matches!(Home::locate(None, bad), Err(HomeError::ProfileName(_))),
-                "{bad:?}"
-            );
+            let name = bad.to_owned();
+            let problem = FileProblem::InvalidProfileName {
+                name,
+                chars_max: 32,
+            };
+            assert_eq!(Home::locate(None, bad), Err(problem.into()));
         }
         assert!(Home::locate(Some(Path::new("/x")), "work-2").is_ok());
     }

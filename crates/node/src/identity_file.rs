@@ -5,61 +5,27 @@
 //! store that the profile does not name, and it wins over the configuration. Must never hold a
 //! secret; where it and the vault disagree about a public key, the vault is right.
 
-use std::{
-    fs,
-    io::{self, Write as _},
-    path::{Path, PathBuf},
-};
+use std::{fs, io, path::Path};
 
-use kukuri_application::{catalogue::problems::KeyRemedy, ports::KeyStore};
+use kukuri_application::{
+    catalogue::problems::{FileProblem, KeyProblem, KeyRemedy},
+    ports::KeyStore,
+};
 use kukuri_domain::{AuthorId, DeviceId, PeerId};
 use rand::{TryRng as _, rngs::SysRng};
 use serde::{Deserialize, Serialize};
-use thiserror::Error;
 
 use crate::{
+    Failure,
     config::{ChosenStore, ConfigError, KeyringStore},
     home::{self, Home},
 };
 
 /// Version of the file.
-pub(crate) const VERSION: u32 = 1;
+const VERSION: u32 = 1;
 
 /// Greatest size of the file; what is larger is another one.
 const FILE_BYTES_MAX: u64 = 16 * 1024;
-
-/// Why the file was not read or written. It was left as it is.
-#[derive(Debug, Error)]
-pub enum IdentityFileError {
-    /// It cannot be read or written.
-    #[error("{} cannot be read or written", path.display())]
-    Access {
-        /// The file.
-        path: PathBuf,
-        /// Why.
-        #[source]
-        source: io::Error,
-    },
-    /// It is not what this program writes.
-    #[error("{} is damaged: {why}", path.display())]
-    Damaged {
-        /// The file.
-        path: PathBuf,
-        /// What is wrong with it.
-        why: String,
-    },
-    /// A newer program wrote it.
-    #[error("{} has version {version}, this program knows versions up to {VERSION}", path.display())]
-    NewerVersion {
-        /// The file.
-        path: PathBuf,
-        /// Its version.
-        version: u32,
-    },
-    /// The operating system gave no random bytes.
-    #[error("the operating system gives no random bytes")]
-    Random(#[source] rand::rngs::SysError),
-}
 
 /// The public halves of a profile's keys.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -107,12 +73,12 @@ impl IdentityFile {
     /// For a profile whose keys will be in this store, with an id of its own.
     ///
     /// # Errors
-    /// [`IdentityFileError::Random`].
-    pub fn new(key_store: KeyringStore) -> Result<Self, IdentityFileError> {
+    /// When the operating system gives no random bytes.
+    pub fn new(key_store: KeyringStore) -> Result<Self, Failure> {
         let mut id = [0; 16];
         SysRng
             .try_fill_bytes(&mut id)
-            .map_err(IdentityFileError::Random)?;
+            .map_err(|error| Failure::from(KeyProblem::NoRandomBytes).detail(error.to_string()))?;
         Ok(Self {
             key_store,
             vault_id: id.iter().map(|byte| format!("{byte:02x}")).collect(),
@@ -123,37 +89,35 @@ impl IdentityFile {
     /// What the profile says, or `None` when it definitely says nothing.
     ///
     /// # Errors
-    /// [`IdentityFileError`].
-    pub fn read(home: &Home) -> Result<Option<Self>, IdentityFileError> {
+    /// When the file cannot be read, is damaged, or is of a newer version.
+    pub fn read(home: &Home) -> Result<Option<Self>, Failure> {
         let path = home.identity_file();
         let text = match read_text(&path) {
             Ok(text) => text,
             Err(source) if source.kind() == io::ErrorKind::NotFound => return Ok(None),
             Err(source) if source.kind() == io::ErrorKind::InvalidData => {
-                let why = source.to_string();
-                return Err(IdentityFileError::Damaged { path, why });
+                return Err(damaged(&path, source));
             }
-            Err(source) => return Err(IdentityFileError::Access { path, source }),
+            Err(source) => return Err(inaccessible(&path, &source)),
         };
         Self::parse(&text, &path).map(Some)
     }
 
-    fn parse(text: &str, path: &Path) -> Result<Self, IdentityFileError> {
-        let damaged = |why: String| IdentityFileError::Damaged {
-            path: path.to_owned(),
-            why,
-        };
-        let of_json = |error: serde_json::Error| damaged(error.to_string());
+    fn parse(text: &str, path: &Path) -> Result<Self, Failure> {
+        let of_json = |error: serde_json::Error| damaged(path, error);
         let Versioned { version } = serde_json::from_str(text).map_err(of_json)?;
         if version > VERSION {
-            let path = path.to_owned();
-            return Err(IdentityFileError::NewerVersion { path, version });
+            return Err(Failure::from(FileProblem::NewerProfileFile {
+                path: path.display().to_string(),
+                found: version,
+                known: VERSION,
+            }));
         }
         let form: Form = serde_json::from_str(text).map_err(of_json)?;
         let key_store = match form.key_store {
             KeyStore::Os => KeyringStore::Os,
             KeyStore::File => KeyringStore::File,
-            KeyStore::Memory => return Err(damaged("no profile keeps its keys in memory".into())),
+            KeyStore::Memory => return Err(damaged(path, "no profile keeps its keys in memory")),
         };
         let is_id = form.vault_id.len() == 32
             && form
@@ -161,7 +125,7 @@ impl IdentityFile {
                 .bytes()
                 .all(|b| b.is_ascii_digit() || (b'a'..=b'f').contains(&b));
         if !is_id {
-            return Err(damaged("its vault_id is not 32 hex digits".into()));
+            return Err(damaged(path, "its vault_id is not 32 hex digits"));
         }
         let keys = match (form.author, form.device, form.peer_id) {
             (Some(author), Some(device), Some(peer_id)) => Some(PublicKeys {
@@ -170,7 +134,7 @@ impl IdentityFile {
                 peer_id,
             }),
             (None, None, None) => None,
-            _ => return Err(damaged("some of its public keys are missing".into())),
+            _ => return Err(damaged(path, "some of its public keys are missing")),
         };
         Ok(Self {
             key_store,
@@ -182,8 +146,8 @@ impl IdentityFile {
     /// Puts this in place of what the profile said. When it returns, it is on the disk.
     ///
     /// # Errors
-    /// [`IdentityFileError::Access`].
-    pub fn write(&self, home: &Home) -> Result<(), IdentityFileError> {
+    /// When the file cannot be written.
+    pub fn write(&self, home: &Home) -> Result<(), Failure> {
         let path = home.identity_file();
         let form = Form {
             version: VERSION,
@@ -196,7 +160,7 @@ impl IdentityFile {
         let mut text =
             serde_json::to_vec_pretty(&form).expect("strings and numbers are what JSON holds");
         text.push(b'\n');
-        replace(&path, &text).map_err(|source| IdentityFileError::Access { path, source })
+        home::replace_private(&path, &text).map_err(|source| inaccessible(&path, &source))
     }
 }
 
@@ -211,14 +175,15 @@ fn read_text(path: &Path) -> io::Result<String> {
     fs::read_to_string(path)
 }
 
-/// The lock of the profile keeps other writers away; what a crash leaves is overwritten.
-fn replace(path: &Path, text: &[u8]) -> io::Result<()> {
-    let temporary = path.with_extension("new");
-    let mut file = home::create_private(&temporary)?;
-    file.write_all(text)?;
-    file.sync_all()?;
-    fs::rename(&temporary, path)?;
-    home::sync_folder(path)
+fn damaged(path: &Path, why: impl ToString) -> Failure {
+    let path = path.display().to_string();
+    let cause = why.to_string();
+    FileProblem::ProfileFileDamaged { path, cause }.into()
+}
+
+fn inaccessible(path: &Path, error: &io::Error) -> Failure {
+    let path = path.display().to_string();
+    Failure::from(FileProblem::ProfileFileInaccessible { path }).detail(error.to_string())
 }
 
 /// Where a profile's keys are, or will be.

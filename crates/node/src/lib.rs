@@ -20,8 +20,8 @@ pub mod watch;
 
 pub use config::{ConfigError, Settings};
 pub use failure::{Code, Exit, Failure};
-pub use home::{Home, HomeError};
-pub use identity_file::{IdentityFile, IdentityFileError, PublicKeys};
+pub use home::Home;
+pub use identity_file::{IdentityFile, PublicKeys};
 pub use kukuri_application::catalogue::size;
 pub use kukuri_application::client::{self, Client, NodeEvents, TopicEvents};
 pub use lock::{LockError, ProfileLock};

@@ -7,10 +7,11 @@ use std::{
     fs::{self, File},
     io::{self, Write as _},
     path::PathBuf,
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    sync::Arc,
 };
 
-use thiserror::Error;
+use kukuri_application::catalogue::problems::FileProblem;
+use parking_lot::Mutex;
 use tracing_subscriber::{
     EnvFilter,
     fmt::{MakeWriter, writer::BoxMakeWriter},
@@ -19,7 +20,8 @@ use tracing_subscriber::{
 
 use crate::{
     config::{LogFormat, LogSettings},
-    home::{self, Home, HomeError},
+    failure::{Failure, not_written},
+    home::{self, Home},
 };
 
 /// The log file is put aside when it would grow beyond this; one older file is kept.
@@ -39,25 +41,6 @@ const DEFAULT_LEVEL: &str = if cfg!(debug_assertions) {
 } else {
     "info"
 };
-
-/// Why there is no log.
-#[derive(Debug, Error)]
-pub enum LogError {
-    /// The text is neither a level nor a filter.
-    #[error(
-        "{origin}: '{text}' is not a log level: expected error, warn, info, debug, trace, off or a \
-         filter such as kukuri_node=debug"
-    )]
-    Filter {
-        /// `--log` or the variable.
-        origin: &'static str,
-        /// What was given.
-        text: String,
-    },
-    /// The file cannot be written.
-    #[error(transparent)]
-    Home(#[from] HomeError),
-}
 
 /// The levels that the user asked for.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -85,8 +68,8 @@ impl LogOptions {
     /// program; libraries then say warnings only.
     ///
     /// # Errors
-    /// [`LogError::Filter`].
-    pub fn filter(&self) -> Result<EnvFilter, LogError> {
+    /// When the level is neither a known word nor a filter.
+    pub fn filter(&self) -> Result<EnvFilter, Failure> {
         let given = [
             ("--log", &self.flag),
             ("KUKURI_LOG", &self.kukuri_log),
@@ -96,9 +79,11 @@ impl LogOptions {
             .into_iter()
             .find_map(|(origin, text)| Some((origin, text.as_deref()?)));
         let (origin, text) = first.unwrap_or(("default", DEFAULT_LEVEL));
-        let refused = || LogError::Filter {
-            origin,
-            text: text.to_owned(),
+        let refused = || {
+            Failure::from(FileProblem::InvalidLogLevel {
+                origin: origin.to_owned(),
+                text: text.to_owned(),
+            })
         };
         // The filter's parser takes any bare word for the name of a module.
         let word = text.trim().to_ascii_lowercase();
@@ -121,13 +106,13 @@ impl LogOptions {
 /// the profile. A second start in one process changes nothing.
 ///
 /// # Errors
-/// [`LogError`].
+/// When the level is wrong, or the log cannot be written.
 pub fn start(
     home: &Home,
     options: &LogOptions,
     settings: &LogSettings,
     screen: Option<Writer>,
-) -> Result<(), LogError> {
+) -> Result<(), Failure> {
     let filter = options.filter()?;
     let writer = match screen {
         Some(screen) => screen,
@@ -156,7 +141,7 @@ pub fn path(home: &Home, settings: &LogSettings) -> PathBuf {
 }
 
 /// The same with its folder, if that is the usual one.
-fn log_path(home: &Home, settings: &LogSettings) -> Result<PathBuf, LogError> {
+fn log_path(home: &Home, settings: &LogSettings) -> Result<PathBuf, Failure> {
     if settings.file.is_none() {
         home.create_logs()?;
     }
@@ -177,14 +162,10 @@ struct Rotating {
 }
 
 impl LogFile {
-    fn open(path: PathBuf) -> Result<Self, LogError> {
+    fn open(path: PathBuf) -> Result<Self, Failure> {
         let opened = Rotating::open(path.clone(), LOG_BYTES_MAX);
-        let rotating = opened.map_err(|source| HomeError::NotWritable { path, source })?;
+        let rotating = opened.map_err(|error| not_written(&path, &error))?;
         Ok(Self(Arc::new(Mutex::new(rotating))))
-    }
-
-    fn lock(&self) -> MutexGuard<'_, Rotating> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -232,11 +213,11 @@ impl<'a> MakeWriter<'a> for LogFile {
 
 impl io::Write for LogFile {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        self.lock().write(bytes)
+        self.0.lock().write(bytes)
     }
 
     fn flush(&mut self) -> io::Result<()> {
-        self.lock().file.flush()
+        self.0.lock().file.flush()
     }
 }
 

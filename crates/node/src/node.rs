@@ -18,7 +18,7 @@ use tokio::{
 use crate::{
     Failure,
     client::{Client, Profile, Services},
-    control::{ControlError, ControlServer, Tenure},
+    control::{ControlServer, Tenure},
     home::Home,
     lock::ProfileLock,
     platform, watch,
@@ -121,19 +121,18 @@ impl Node {
     /// Lets other processes of this user use the node. They are told its `tenure`.
     ///
     /// # Errors
-    /// [`ControlError`].
+    /// When the socket cannot be made.
     pub fn serve_control(
         &mut self,
         home: &Home,
         program: &str,
         tenure: Tenure,
-    ) -> Result<(), ControlError> {
+    ) -> Result<(), Failure> {
         let server = ControlServer::start(home, self.client(), program, tenure)?;
         if let Some(lock) = &mut self.lock
             && let Err(source) = lock.record_socket(server.socket().path())
         {
-            let socket = server.socket().clone();
-            return Err(ControlError::Listen { socket, source });
+            return Err(server.socket().not_made(&source));
         }
         self.control = Some(server);
         Ok(())

@@ -125,7 +125,7 @@ pub fn choose_file(place: &Place) -> Result<(), Failure> {
                 key_store: KeyringStore::File,
                 ..file
             };
-            Ok(file.write(&place.home)?)
+            file.write(&place.home)
         }
         Some(_) | None => Ok(()),
     }
@@ -133,7 +133,7 @@ pub fn choose_file(place: &Place) -> Result<(), Failure> {
 
 /// What the profile says about its keys, if it says anything.
 pub fn recorded(place: &Place) -> Result<Option<IdentityFile>, Failure> {
-    Ok(IdentityFile::read(&place.home)?)
+    IdentityFile::read(&place.home)
 }
 
 fn key_location(place: &Place) -> Result<KeyLocation, Failure> {

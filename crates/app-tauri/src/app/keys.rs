@@ -80,7 +80,7 @@ impl App {
                 None
             }
         };
-        self.home.create().map_err(Failure::from)?;
+        self.home.create()?;
         settings::set_keys(&self.home, &self.flags, wishes)?;
         keys::choose_file(&self.place()?)?;
         self.person.type_passphrase(typed);
@@ -89,7 +89,7 @@ impl App {
 
     fn made_passphrase(&self) -> Result<PathBuf, AppError> {
         let file = made_passphrase_file(&self.home);
-        self.home.create().map_err(Failure::from)?;
+        self.home.create()?;
         // Files that this program makes are readable by their owner only.
         if !file.exists() {
             let random: [u8; 32] = rand::rng().random();

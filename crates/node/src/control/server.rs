@@ -26,7 +26,7 @@ use tokio_util::{
 };
 
 use super::{
-    ControlError, LINE_BYTES_MAX, PROTOCOL, SocketPath, Tenure,
+    LINE_BYTES_MAX, PROTOCOL, SocketPath, Tenure,
     message::{
         ConnectionRequest, Hello, Message, NoticeParams, RpcError, Subscribed, answer, notice,
         parse_message,
@@ -66,18 +66,15 @@ impl ControlServer {
     /// in the greeting.
     ///
     /// # Errors
-    /// [`ControlError`].
+    /// When the socket cannot be made.
     pub fn start(
         home: &Home,
         client: Client,
         program: &str,
         tenure: Tenure,
-    ) -> Result<Self, ControlError> {
+    ) -> Result<Self, Failure> {
         let mut socket = SocketPath::to_serve(home);
-        let listener = socket.listen().map_err(|source| ControlError::Listen {
-            socket: socket.clone(),
-            source,
-        })?;
+        let listener = socket.listen().map_err(|error| socket.not_made(&error))?;
         let cancel = CancellationToken::new();
         let greeting = Arc::new(Hello {
             protocol: PROTOCOL,

@@ -5,27 +5,31 @@
 mod system;
 
 use std::{
-    fmt, io,
+    io,
     path::{Path, PathBuf},
 };
 
 use interprocess::local_socket::tokio::{Listener, Stream};
 
-use crate::{home::Home, lock};
+use kukuri_application::catalogue::problems::NodeProblem;
+
+use crate::{Failure, home::Home, lock};
 
 /// The path of a control socket.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, derive_more::Display)]
+#[display("{}", path.display())]
 pub struct SocketPath {
     path: PathBuf,
 }
 
-impl fmt::Display for SocketPath {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.path.display().fmt(f)
-    }
-}
-
 impl SocketPath {
+    /// The failure of a node that cannot serve this socket.
+    pub(crate) fn not_made(&self, error: &io::Error) -> Failure {
+        let socket = self.to_string();
+        let cause = error.to_string();
+        NodeProblem::SocketNotMade { socket, cause }.into()
+    }
+
     /// Where a node of this profile will serve.
     pub(crate) fn to_serve(home: &Home) -> Self {
         let path = system::path_of(home);

@@ -14,7 +14,8 @@ use kukuri_application::{profile::SavedKeys, views::BackupView};
 use kukuri_domain::{TopicId, UnixMs};
 use serde::{Serialize, de::DeserializeOwned};
 
-use super::{Home, HomeError, make_folder, not_writable};
+use super::{Home, make_folder, not_writable};
+use crate::Failure;
 
 const LOGS: &str = "logs";
 const SHELL_HISTORY: &str = "shell_history";
@@ -31,8 +32,8 @@ impl Home {
     /// Makes the folder of logs, and moves earlier logs there.
     ///
     /// # Errors
-    /// [`HomeError::NotAFolder`], [`HomeError::NotWritable`].
-    pub fn create_logs(&self) -> Result<PathBuf, HomeError> {
+    /// When a file is in the way, or the folder cannot be written.
+    pub fn create_logs(&self) -> Result<PathBuf, Failure> {
         let logs = self.logs();
         make_folder(&logs)?;
         let earlier = self.data.join(LOGS);
@@ -47,8 +48,8 @@ impl Home {
     /// moved there.
     ///
     /// # Errors
-    /// [`HomeError::NotAFolder`], [`HomeError::NotWritable`].
-    pub fn shell_history(&self) -> Result<PathBuf, HomeError> {
+    /// When a file is in the way, or the folder cannot be written.
+    pub fn shell_history(&self) -> Result<PathBuf, Failure> {
         make_folder(&self.state)?;
         let history = self.state.join(SHELL_HISTORY);
         let earlier = self.data.join(SHELL_HISTORY);

@@ -29,6 +29,13 @@ fn chosen(store: KeyringStore) -> ChosenStore {
     }
 }
 
+fn problem_of(read: &Result<Option<IdentityFile>, Failure>) -> &FileProblem {
+    match read.as_ref().expect_err("refused").problem.as_deref() {
+        Some(kukuri_application::catalogue::Problem::File(problem)) => problem,
+        other => panic!("not a problem of a file: {other:?}"),
+    }
+}
+
 #[test]
 fn what_was_written_is_read() {
     let folder = tempfile::tempdir().expect("a temporary folder");
@@ -113,7 +120,7 @@ fn a_damaged_file_is_told_and_left() {
         fs::write(home.identity_file(), &damaged).expect("written");
         let read = IdentityFile::read(&home);
         assert!(
-            matches!(read, Err(IdentityFileError::Damaged { .. })),
+            matches!(problem_of(&read), FileProblem::ProfileFileDamaged { .. }),
             "{damaged}: {read:?}"
         );
         let left = fs::read_to_string(home.identity_file()).expect("there");
@@ -122,7 +129,7 @@ fn a_damaged_file_is_told_and_left() {
     fs::write(home.identity_file(), [0xff, 0xfe]).expect("written");
     let read = IdentityFile::read(&home);
     assert!(
-        matches!(read, Err(IdentityFileError::Damaged { .. })),
+        matches!(problem_of(&read), FileProblem::ProfileFileDamaged { .. }),
         "{read:?}"
     );
 }
@@ -135,8 +142,8 @@ fn a_newer_file_is_refused_by_its_version() {
     let read = IdentityFile::read(&home);
     assert!(
         matches!(
-            read,
-            Err(IdentityFileError::NewerVersion { version: 2, .. })
+            problem_of(&read),
+            FileProblem::NewerProfileFile { found: 2, .. }
         ),
         "{read:?}"
     );
@@ -149,7 +156,10 @@ fn a_file_that_cannot_be_read_is_not_missing() {
     fs::create_dir(home.identity_file()).expect("made");
     let read = IdentityFile::read(&home);
     assert!(
-        matches!(read, Err(IdentityFileError::Access { .. })),
+        matches!(
+            problem_of(&read),
+            FileProblem::ProfileFileInaccessible { .. }
+        ),
         "{read:?}"
     );
 }
