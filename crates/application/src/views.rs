@@ -274,9 +274,8 @@ pub struct NodeEvent {
     /// [`TopicEvent::Read`] with `changed`.
     pub topic: Option<TopicName>,
     /// The id of that topic.
-    #[serde(default)]
     pub topic_id: Option<TopicId>,
-    /// Which data to read again, if the event is a `read` without a topic. A node of an older version does not send it.
+    /// Which data to read again, if the event is a `read` without a topic.
     #[serde(
         default,
         skip_serializing_if = "Option::is_none",
@@ -368,13 +367,10 @@ pub struct PostView {
     #[cfg_attr(feature = "typescript", ts(as = "json::post_state::Form"))]
     pub state: PostState,
     /// The ids of the post that it replies to, and of its thread.
-    #[serde(default)]
     pub reply: Option<Reply>,
     /// The answers to it, if it is the first post of a thread.
-    #[serde(default)]
     pub replies: RepliesView,
     /// The reactions to it.
-    #[serde(default)]
     pub reactions: Vec<ReactionView>,
     /// When its author deleted it. Its text must not be shown then.
     #[serde(default, with = "json::time_option")]
@@ -383,7 +379,6 @@ pub struct PostView {
     /// Whether this device has erased it after its deletion. Its event then has no content, so the signature no longer
     /// verifies.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_erased: bool,
     /// When it disappears.
     #[serde(
@@ -396,25 +391,20 @@ pub struct PostView {
     /// Whether it has no end although the topic had a timer when it was written. Its writer's device had not heard of
     /// the timer, or runs an older version. A `post` event does not have it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub has_missed_timer: bool,
     /// Its latest edit.
-    #[serde(default)]
     pub edited: Option<EditedView>,
     /// When the user bookmarked it.
     #[serde(default, with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub bookmarked_at: Option<UnixMs>,
     /// The post that it quotes.
-    #[serde(default)]
     pub quote: Option<QuoteView>,
     /// Its files; none if it was deleted.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<FileView>>", optional))]
     pub files: Vec<FileView>,
     /// The URLs of its files on other servers, to be shown as text and never loaded; none if it was deleted.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<String>>", optional))]
     pub external_files: Vec<String>,
     /// The post that it replies to. A subscription's `post` event never has this field.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -441,7 +431,6 @@ pub struct PostView {
     /// Whether this device wrote it in a topic that has since been replaced, and nobody has confirmed it. The node no
     /// longer tries to deliver it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_undelivered: bool,
     /// Whether a thief may have written or edited it.
     ///
@@ -449,7 +438,6 @@ pub struct PostView {
     /// after a theft, and the post arrived after they reported that. Never show it as the reader's own. A
     /// subscription's `post` event never has this field.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_doubtful: bool,
 }
 
@@ -465,7 +453,6 @@ pub struct ParentView {
     pub line: String,
     /// The kinds of its files, if it has no text. `line` then names the first of them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<MediaKind>>", optional))]
     pub files: Vec<MediaKind>,
     /// When it expires. The reply must then stop showing `line`.
     #[serde(
@@ -737,7 +724,6 @@ pub struct ReactionView {
     pub own: Option<EventId>,
     /// The first 20 of those authors, by key.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<AuthorView>>", optional))]
     pub by: Vec<AuthorView>,
 }
 
@@ -795,7 +781,6 @@ pub struct PeerView {
     /// Endpoint id.
     pub id: PeerId,
     /// The author to whom it belongs, if it has proved that.
-    #[serde(default)]
     pub author: Option<AuthorView>,
     /// Their name, where one is known.
     pub name: Option<String>,
@@ -816,7 +801,6 @@ pub struct PeerView {
     /// The topics in which it is connected to this node.
     pub topics: Vec<TopicName>,
     /// The ids of those topics, in the same order.
-    #[serde(default)]
     pub topic_ids: Vec<TopicId>,
     /// When it became connected.
     #[serde(with = "json::time")]
@@ -872,7 +856,6 @@ pub struct TopicView {
     pub visibility: Visibility,
     /// Whether it is a private topic that machines join by its name and a shared secret. Absent if not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub has_shared_secret: bool,
     /// The number of a private topic's present epoch, the period in which its members use one secret.
     pub epoch: Epoch,
@@ -908,7 +891,6 @@ pub struct TopicView {
     pub timer_change: Option<Box<TimerView>>,
     /// How many messages from this device disappeared before every member had confirmed them. Absent if there are none.
     #[serde(default, skip_serializing_if = "is_zero")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<u64>", optional))]
     pub expired_unconfirmed: u64,
     /// The founder whom the user follows in a public topic.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -953,16 +935,13 @@ pub struct TopicView {
     pub unread: u64,
     /// Whether the user has marked it as unread. Absent if not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_marked_unread: bool,
     /// How many of the unread posts arrived late, and so sort before a post that was already read. Absent if none did.
     #[serde(default, skip_serializing_if = "is_zero")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<u64>", optional))]
     pub late: u64,
     /// How many of the user's posts, edits, reactions and deletions are dated in the future by a wrong clock, and have
     /// reached no member. The request `resend` sends them again with the present time. Absent if there are none.
     #[serde(default, skip_serializing_if = "is_zero")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<u64>", optional))]
     pub dated_ahead: u64,
     /// When the newest post was written, by its author's clock.
     #[serde(with = "json::time_option")]
@@ -973,46 +952,34 @@ pub struct TopicView {
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub complete_since: Option<UnixMs>,
     /// The approximate disk space that the events take.
-    #[serde(default)]
     pub stored_bytes: u64,
     /// The part of `stored_bytes` that is taken by events from before `complete_since` which were kept all the same.
-    #[serde(default)]
     pub spared_bytes: u64,
     /// The part of `stored_bytes` that the current entries, the profiles and the membership log take.
-    #[serde(default)]
     pub current_bytes: u64,
     /// The quota for the recent events, which are `stored_bytes` without the two parts above. `None` if there is none.
-    #[serde(default)]
     pub ceiling_bytes: Option<u64>,
     /// A hash of the topic's events, as last sent to the neighbours for comparison. `None` until one was sent.
     pub fingerprint: Option<String>,
     /// How many members are known to have the same events as this device now; `None` while no node is running.
     pub complete_with: Option<u64>,
     /// The devices that are known to have the same events as this one now, sorted by id.
-    #[serde(default)]
     pub in_step: Vec<InStepView>,
     /// The devices that had the same events as this one at some time since the node started, but are not known to now.
     /// Absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(
-        feature = "typescript",
-        ts(as = "Option<Vec<OutOfStepView>>", optional)
-    )]
     pub out_of_step: Vec<OutOfStepView>,
     /// Why the events of other people cannot be stored at the moment; `None` while they can.
-    #[serde(default)]
     pub stalled: Option<StalledView>,
     /// The limits that a public topic has reached; absent while it has reached none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub limits: Option<LimitsView>,
     /// How this machine's clock compares with the clocks of the topic's members.
-    #[serde(default)]
     pub clock: ClockView,
     /// Counts of the events that were received, stored and refused.
     pub counters: Counters,
     /// How fast posts arrive, and how much work is queued. Empty while no node is running.
-    #[serde(default)]
     pub flow: FlowView,
 }
 
@@ -1049,21 +1016,16 @@ pub struct StatusView {
     /// The ways of finding members.
     pub discovery: DiscoveryView,
     /// What is known about this machine's clock, from the topic in which the most members have reported their time.
-    #[serde(default)]
     pub clock: ClockView,
     /// Another process that uses the keys of this profile, if one was seen. That happens when the profile's folder was
     /// copied, and both copies run.
-    #[serde(default)]
     pub other_copy: Option<OtherCopyView>,
     /// The amount of data that the connections have carried.
-    #[serde(default)]
     pub traffic: TrafficView,
     /// The memory and processor time that the node uses.
-    #[serde(default)]
     pub process: ProcessView,
     /// The problems that the node found in its machine and its environment when it started.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<CheckView>>", optional))]
     pub warnings: Vec<CheckView>,
 }
 

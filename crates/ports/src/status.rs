@@ -11,7 +11,6 @@ pub struct DiscoveryView {
     /// Multicast DNS.
     pub mdns: MdnsView,
     /// The relays.
-    #[serde(default)]
     pub relay: RelayView,
 }
 
@@ -26,7 +25,6 @@ pub struct DhtView {
     /// Nodes in the routing table.
     pub table_nodes: usize,
     /// What the client sent and received since the node started.
-    #[serde(default)]
     pub traffic: TrafficView,
 }
 

@@ -38,7 +38,6 @@ pub struct Failure {
     #[serde(default)]
     pub details: Vec<String>,
     /// The remedy in English, or a hint that only the terminal has.
-    #[serde(default)]
     pub hint: Option<String>,
     /// The message in every language, for a failure that was not made from a `Problem`. It is not serialised.
     #[serde(skip)]

@@ -179,7 +179,7 @@ impl PresenceBoard {
             typing,
             shares_typing: sharing.typing,
             read: read.collect(),
-            shares_reading: Some(sharing.reading),
+            shares_reading: sharing.reading,
         })
     }
 

@@ -16,7 +16,6 @@ pub struct BackupView {
     /// Where it is.
     pub file: String,
     /// How large it is.
-    #[cfg_attr(feature = "typescript", ts(type = "number"))]
     pub file_bytes: u64,
     /// When it was made: it has everything up to this time.
     #[serde(with = "json::time")]
@@ -50,7 +49,6 @@ pub struct AutoBackupView {
     pub failure: Option<Words>,
     /// Whether the folder is on the profile's own disk, and so would be lost together with the profile. Absent if not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_on_profile_disk: bool,
     /// A neighbouring folder with this device's earlier backups, which have another passphrase. kukuri leaves it alone.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -92,7 +90,6 @@ pub struct FileTotal {
     /// How many.
     pub count: usize,
     /// The sum of their sizes.
-    #[cfg_attr(feature = "typescript", ts(type = "number"))]
     pub bytes: u64,
 }
 
@@ -137,10 +134,8 @@ pub struct BackupLacks {
     /// The number of posts that have arrived since. Counting stops early, so there may be more.
     pub posts: usize,
     /// Always empty, and only kept for programs that read it.
-    #[serde(default)]
     pub first_newcomers: Vec<TopicName>,
     /// Whether a device was added since.
-    #[serde(default)]
     pub has_new_device: bool,
 }
 
@@ -166,7 +161,6 @@ pub struct EarlierDeviceView {
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct OpenedBackupView {
     /// The path of the backup. If the user named a folder, it is the newest backup there that could be opened.
-    #[serde(default)]
     pub file: String,
     /// Whose profile it is.
     pub author: AuthorView,
@@ -179,7 +173,6 @@ pub struct OpenedBackupView {
     /// How many of them are private.
     pub private_topics: u32,
     /// The number of posts in them.
-    #[cfg_attr(feature = "typescript", ts(type = "number"))]
     pub posts: u64,
     /// The earlier devices that can read private topics.
     pub devices: Vec<EarlierDeviceView>,
@@ -194,7 +187,6 @@ pub struct OpenedBackupView {
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct RestoredView {
     /// The path of the backup. If the user named a folder, it is the newest backup there that could be opened.
-    #[serde(default)]
     pub file: String,
     /// Whose profile it is.
     pub author: AuthorView,

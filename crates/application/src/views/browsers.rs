@@ -50,13 +50,10 @@ pub struct BrowserOffer {
     /// Whether only this machine reaches the address.
     pub is_local: bool,
     /// The machine's other addresses, at which the code works too.
-    #[serde(default)]
     pub other_addresses: Vec<String>,
     /// Whether it works from anywhere. `address` is then the host of the app.
-    #[serde(default)]
     pub is_anywhere: bool,
     /// Why it does not work from anywhere, although that was asked for and `web.app_url` is set.
-    #[serde(default)]
     pub why_not_anywhere: Option<Words>,
 }
 
@@ -109,30 +106,21 @@ pub struct BrowserView {
     /// Whether it gets notifications while the page is closed.
     pub has_push: bool,
     /// The result of the last such notification.
-    #[serde(default)]
     pub last_push: Option<PushOutcome>,
     /// How many of the invites that it made are open, and can be closed here.
     pub open_invites: usize,
     /// The topics in which an invite from this browser is open, but cannot be closed because this device has left them.
     /// Absent if there is none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<TopicName>>", optional))]
     pub open_in_left: Vec<TopicName>,
     /// Who has joined by its invites.
-    #[serde(default)]
     pub newcomers: Vec<NewcomerView>,
     /// Its changes to mailboxes, by topic. Absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(
-        feature = "typescript",
-        ts(as = "Option<Vec<MailboxChangeView>>", optional)
-    )]
     pub mailboxes: Vec<MailboxChangeView>,
     /// Whether its session has ended. It stays listed while it has open invites, `newcomers` or changes to mailboxes.
-    #[serde(default)]
     pub is_signed_out: bool,
     /// Whether it reaches the node from anywhere, through the tunnel.
-    #[serde(default)]
     pub is_anywhere: bool,
 }
 
@@ -155,10 +143,8 @@ pub struct BrowsersView {
     /// The browsers, oldest first.
     pub browsers: Vec<BrowserView>,
     /// The host of the app, if the settings let a code work from anywhere.
-    #[serde(default)]
     pub app_url: Option<String>,
     /// Whether the certificate is self-signed. A browser on the network warns of it, and then gets no notifications.
-    #[serde(default)]
     pub is_self_signed: bool,
 }
 
@@ -247,6 +233,5 @@ pub struct WebObservation {
     /// Why the configured public address does not lead to this node.
     pub public_url_error: Option<String>,
     /// Whether a proxy there asks for a password, so that it is unknown where the address leads.
-    #[serde(default)]
     pub asks_for_password: bool,
 }

@@ -28,25 +28,17 @@ pub struct ChecklistView {
     pub open_requests: Vec<AuthorId>,
     /// The direct messages that were begun anew after a theft, and that the other person has yet to accept.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(
-        feature = "typescript",
-        ts(as = "Option<Vec<RenewedTalkView>>", optional)
-    )]
     pub renewed_talks: Vec<RenewedTalkView>,
     /// The open lines of paired devices, for topics that only they know.
-    #[serde(default)]
     pub elsewhere: Vec<PairedLinesView>,
     /// The devices that another person has removed from one topic, but that still have access to another.
-    #[serde(default)]
     pub still_in: Vec<StillInView>,
     /// The warnings that two devices of one person have removed each other from a topic.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<DisputeView>>", optional))]
     pub disputes: Vec<DisputeView>,
     /// Whether this device has lost access to a topic because it and another device removed each other. It then needs a
     /// new invite.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_locked_out: bool,
     /// Whether a backup has this device's present keys, which is the checklist's last step. Absent if the user wants no
     /// backups, or there is no key to back up.
@@ -144,7 +136,6 @@ pub struct RemovedDeviceView {
     /// Whether the user said that nobody can get into it.
     pub is_wiped: bool,
     /// Whether it is a limited device that has always reported that it holds no topic's owner key.
-    #[serde(default)]
     pub has_no_owner_keys: bool,
 }
 
@@ -158,7 +149,6 @@ pub struct ChecklistLine {
     pub topic_id: TopicId,
     /// Whether machines join the topic by a shared secret. The cure `found_anew` then means changing that secret.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub has_shared_secret: bool,
     /// The most urgent step for any removed device.
     pub cure: Cure,
@@ -172,12 +162,10 @@ pub struct ChecklistLine {
     /// Whether the line waits until the devices in the checklist's `unpaired` are paired again or removed. The user is
     /// then in `unheard`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub awaits_own_devices: bool,
     /// The people who have lost a device too, and whose thief may still be in the topic. The line waits for them, so
     /// they are also in `unheard`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<AuthorView>>", optional))]
     pub robbed: Vec<AuthorView>,
     /// Whether nobody has answered for 30 days. The line stays open, but no longer causes a warning.
     #[serde(default)]
@@ -195,11 +183,9 @@ pub struct ChecklistLine {
     /// thief, so the line is open until they are removed or have the all-clear. If no other step is left, the cure is
     /// `keep_running`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<AuthorView>>", optional))]
     pub newcomers: Vec<AuthorView>,
     /// The same people, each with the person who invited them. Only this device's own lines have it.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<NamedMember>>", optional))]
     pub named: Vec<NamedMember>,
     /// The code with which `topic.all_clear` declares all those newcomers genuine. Only this device's own lines have
     /// it.
@@ -208,20 +194,16 @@ pub struct ChecklistLine {
     pub all_clear: Option<String>,
     /// Whether the line is open and the topic has a mailbox, where a thief can fetch posts without meeting a member.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub has_mailbox: bool,
     /// Whether the topic was left in the 30 days before the theft was reported, perhaps by the thief. This device
     /// cannot see who is in it, so the line is open until the user ends it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_left: bool,
     /// Whether `topic.end_line` can end the line: it waits only for devices, or its topic was left.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub can_end: bool,
     /// Whether the user has ended the line, although the people in `unheard` had not confirmed the removal.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_ended: bool,
 }
 

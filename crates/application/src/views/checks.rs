@@ -82,7 +82,7 @@ pub struct CheckView {
     )]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub finding: Option<Finding>,
-    /// What was found, briefly and in every language.
+    /// The finding, briefly and in every language. `None` in the form that `--json` prints.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub words: Option<Words>,

@@ -71,11 +71,9 @@ pub struct CandidatesView {
     /// Whether an earlier founder had approved them. Otherwise they are the people who have posted in the topic.
     pub is_earlier_circle: bool,
     /// The first hundred of those who have posted, each with a post to judge them by. Empty if `is_earlier_circle`.
-    #[serde(default)]
     pub writers: Vec<WaitingView>,
     /// Whether anybody else has written in the topic. If not, there is nobody to tell, and founding does not post the
     /// new founder's link.
-    #[serde(default)]
     pub has_others: bool,
 }
 
@@ -153,6 +151,5 @@ pub struct CommunityNews {
     pub by: Option<AuthorView>,
     /// Whether `by` is a founder whom the reader could follow. Absent if not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_offer: bool,
 }

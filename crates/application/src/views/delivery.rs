@@ -40,12 +40,10 @@ pub struct DeliveryView {
     /// Whether another of the user's devices has it, while nobody else has confirmed it. That device may have passed it
     /// on.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_on_own_device: bool,
     /// Whether it waits in the topic's mailbox: the node has read it back from a Nostr relay that another member uses
     /// too. That says nothing of the post's files, and only a running node knows it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_in_mailbox: bool,
 }
 
@@ -103,7 +101,6 @@ pub struct RecipientView {
     pub has_it: bool,
     /// Whether their read mark covers the post and its latest edit. Absent if not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub has_read: bool,
     /// When the first of their devices confirmed it. `None` if none has, or if an older version stored the receipt.
     #[serde(with = "json::time_option")]

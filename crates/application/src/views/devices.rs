@@ -61,10 +61,8 @@ pub struct OwnDeviceView {
     /// device add`.
     pub lacks: Option<u64>,
     /// Its name; `None` if it has not published one.
-    #[serde(default)]
     pub name: Option<String>,
     /// Whether it is full or limited; `None` if it has not published that.
-    #[serde(default)]
     pub kind: Option<DeviceKind>,
     /// Whether it is a limited device that has always said that it holds no owner key.
     #[serde(default)]
@@ -72,7 +70,6 @@ pub struct OwnDeviceView {
     /// The topics whose owner keys may be lost with it: it may have them, and no other device is known to. Absent if
     /// there are none, and for this device.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<TopicName>>", optional))]
     pub only_owner_keys: Vec<TopicName>,
 }
 
@@ -88,17 +85,14 @@ pub struct OwnDevicesView {
     pub can_add: bool,
     /// Whether the devices have stopped syncing because a full one was lost, or any one was stolen. They must be
     /// paired again.
-    #[serde(default)]
     pub is_closed: bool,
     /// Whether another device of the person has removed this one.
-    #[serde(default)]
     pub is_removed: bool,
     /// When this device last paired another one, or was paired.
     #[serde(default, with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub paired_at: Option<UnixMs>,
     /// What is left to do after devices were removed.
-    #[serde(default)]
     pub checklist: ChecklistView,
 }
 
@@ -115,6 +109,5 @@ pub struct DeviceRemovedView {
     /// Those of `topics` for which it had the user's member key. With that key, a thief can add a device again.
     pub has_key_of: Vec<TopicName>,
     /// Whether the removal has stopped the sync between the user's devices. The others must be paired again.
-    #[serde(default)]
     pub is_closed: bool,
 }

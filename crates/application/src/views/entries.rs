@@ -67,15 +67,12 @@ pub struct EntryView {
     pub outcome: Outcome,
     /// Whether its author only repeats somebody else's write, and does not vouch for it. Absent if not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_copy: bool,
     /// Whether its author's node wrote it by itself, to undo the write before it. Absent if not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_repair: bool,
     /// Whether it arrived after its author was removed from the topic. Absent if not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_after_removal: bool,
 }
 

@@ -130,7 +130,6 @@ pub struct Availability {
     pub is_kept: bool,
     /// Whether it was fetched in a public topic without the user asking. It is then not shown until the user asks for
     /// it (`file.fetch`), or until it comes onto the screen (`file.look`) and its author is not a stranger.
-    #[serde(default)]
     pub is_hidden: bool,
 }
 
@@ -254,7 +253,6 @@ pub struct InspectedFile {
     /// Whether its metadata says where it was taken. That matters if the file is sent unchanged.
     pub has_location: bool,
     /// The metadata that is removed from it before sending, unless the user wants the original.
-    #[serde(default)]
     pub cleaning: Cleaning,
     /// A small preview that the node has made, as a `data:` URL.
     pub preview: Option<String>,
@@ -273,10 +271,8 @@ pub struct FileUsage {
     /// Of those, the other files that are kept.
     pub kept_bytes: u64,
     /// Of those, the other files of private topics.
-    #[serde(default)]
     pub private_bytes: u64,
     /// Of those, the other files of public topics.
-    #[serde(default)]
     pub public_bytes: u64,
     /// Of those, the previews.
     pub preview_bytes: u64,
@@ -285,16 +281,12 @@ pub struct FileUsage {
     /// The number of the user's files that no other device is known to have.
     pub only_here: u64,
     /// Whether own, kept and private files take 80 % of the ceiling, or leave no room for one that is missing.
-    #[serde(default)]
     pub is_nearly_full: bool,
     /// Of `private_bytes`, the files whose author has no device left in the topic. They may be the last copies, so they
     /// are evicted last.
-    #[serde(default)]
-    #[cfg_attr(feature = "typescript", ts(type = "number"))]
     pub last_copy_bytes: u64,
     /// Whether those last copies may soon be evicted. They are protected up to half of the ceiling. This is set when
     /// they come near that half and `is_nearly_full` is set too.
-    #[serde(default)]
     pub has_last_copies_at_risk: bool,
     /// Whether automatic downloads wait, because the files would exceed the room that is left free on the disk.
     #[serde(default)]
@@ -306,10 +298,8 @@ pub struct FileUsage {
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct MissingFiles {
     /// How many this device has yet to fetch. The file of a value counts even if it is fetched only on request.
-    #[serde(default)]
     pub files_not_here: usize,
     /// How many of the user's own files no other device is known to have.
-    #[serde(default)]
     pub files_only_here: usize,
 }
 

@@ -37,10 +37,8 @@ pub struct InboxItemView {
     /// The post that they wrote, or the one to which they reacted.
     pub post: PostView,
     /// Its id, the same on each device. Another reaction to the post gives it a new one.
-    #[serde(default)]
     pub id: String,
     /// Whether no device of this person has marked it as read.
-    #[serde(default)]
     pub is_new: bool,
 }
 
@@ -111,7 +109,6 @@ pub struct RequestView {
     ///
     /// A request for another one could come from a thief with the sender's stolen device. So `request.accept` refuses
     /// it, and only the request `talk` accepts it.
-    #[serde(default)]
     pub anew_words: Option<String>,
     /// Their newest message, if they ask for their first direct message with the user through a private topic.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -119,7 +116,6 @@ pub struct RequestView {
     pub message: Option<FirstMessage>,
     /// All first messages that came with it, oldest first, including those that the user wrote on another device.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<FirstLine>>", optional))]
     pub lines: Vec<FirstLine>,
     /// Their role, if the topic through which it came has a founder.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -159,7 +155,6 @@ pub struct FirstLine {
     pub is_new: bool,
     /// Whether the user wrote it, and it waits at the Nostr relays (the mailbox) of a topic that the two share.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_in_mailbox: bool,
 }
 
@@ -213,7 +208,6 @@ pub struct SentRequestView {
     /// Whether it is held back because a stolen device may still read every topic that the two share, and a thief could
     /// then use the invite. It is sent as soon as one of those topics is safe.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub waits_for_safe_topic: bool,
 }
 
@@ -226,16 +220,13 @@ pub struct TalkView {
     /// Whether they have joined; `None` while no node is running.
     pub has_come: Option<bool>,
     /// Whether either has left it, or somebody else has used its invite. The request `talk` then founds a new one.
-    #[serde(default)]
     pub is_over: bool,
     /// Whether it is over because the other person has lost every device that had access to it. It resumes if this node
     /// meets a device that they have restored from a backup.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub has_lost_device: bool,
     /// The five safety words of the request, which the two can compare by voice. They are present until the other
     /// person has joined. That person is shown them too if the two had a direct message before.
-    #[serde(default)]
     pub words: Option<String>,
     /// The newest message that came with their request, until the posts of the direct message have arrived.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -243,12 +234,10 @@ pub struct TalkView {
     pub message: Option<FirstMessage>,
     /// The first messages of both people whose posts are not on this device yet, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<FirstLine>>", optional))]
     pub lines: Vec<FirstLine>,
     /// The other person's first messages in the direct messages that this one has replaced, if their posts never
     /// arrived. They come oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<FirstLine>>", optional))]
     pub earlier_lines: Vec<FirstLine>,
     /// Why the user's messages stay on this device until the other person has joined. `None` if they do not, and while
     /// no node is running.
@@ -258,7 +247,6 @@ pub struct TalkView {
     /// Whether it has not opened yet, and can do so through the mailbox while the two are never online together. Absent
     /// if not, and while no node is running.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub opens_by_mailbox: bool,
 }
 

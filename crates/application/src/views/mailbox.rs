@@ -50,7 +50,6 @@ pub struct MailboxView {
     /// Whether a message that a relay has is not shown as in the mailbox, because this device's clock may be ahead.
     /// Another clock disagrees with it, or none is known and the system follows no time server.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_clock_doubted: bool,
 }
 

@@ -44,28 +44,18 @@ pub struct MembersView {
     pub members: Vec<MemberView>,
     /// Signs of trouble that the members should check.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(
-        feature = "typescript",
-        ts(as = "Option<Vec<MemberWarning>>", optional)
-    )]
     pub warnings: Vec<MemberWarning>,
     /// Warnings that the members have not yet accepted this device after a restore. They have their own field, because
     /// the clients of older versions would fail to parse them in `warnings`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(
-        feature = "typescript",
-        ts(as = "Option<Vec<MemberWarning>>", optional)
-    )]
     pub loss_warnings: Vec<MemberWarning>,
     /// The people who left, and were not removed. Their member key is still valid, so an admin may want to remove them.
-    #[serde(default)]
     pub left: Vec<AuthorView>,
     /// Those of `left` whose devices removed each other. An admin must remove them and invite them again.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<AuthorView>>", optional))]
     pub locked_out: Vec<AuthorView>,
-    /// What this device may do; `None` if the node runs an older version.
-    #[serde(default)]
+    /// What this device may do. Every answer of a node has it; only the lists that use cases make for themselves
+    /// do not.
     pub access: Option<Access>,
 }
 
@@ -102,7 +92,6 @@ pub struct HeardView {
     pub own_device: Option<PeerId>,
     /// Whether it waits in the topic's mailbox, so that this device may be switched off. Absent if not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_in_mailbox: bool,
 }
 
@@ -254,7 +243,6 @@ pub struct InviteView {
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub to: Option<AuthorView>,
     /// The inviter's label for it, such as "for Oma". Only their own devices know it.
-    #[serde(default)]
     pub label: Option<String>,
     /// The safety words, while it is open. Only the device that made the ticket knows them, and only if the ticket was
     /// made to be passed on by hand.
@@ -262,7 +250,6 @@ pub struct InviteView {
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub words: Option<String>,
     /// Whether it is used up, has expired or was revoked.
-    #[serde(default)]
     pub is_closed: bool,
 }
 
@@ -285,7 +272,6 @@ pub struct TicketView {
     pub words: String,
     /// Whether any member who is online can let the invited person in. If not, only the devices that the ticket names
     /// can. It is set for an invite that expires.
-    #[serde(default)]
     pub has_meeting_place: bool,
 }
 
@@ -357,11 +343,9 @@ pub struct LogEntryView {
     /// Whether the owner key was used after the founding: it signed this statement, or let its author in. If it signed,
     /// `by` names the founder, although a thief with that key could have done so too.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub by_owner_key: bool,
     /// Whether it does not count: its author had no right to it, or the owner undid it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_void: bool,
     /// What it says.
     #[serde(flatten)]
@@ -399,7 +383,6 @@ pub enum LogWhat {
         /// The invite; `None` if all invites up to then were closed.
         invite: Option<EventId>,
         /// Whether the invite is used up: one person has joined with a single-use invite, or 100 with any other.
-        #[serde(default)]
         is_used: bool,
     },
     /// Somebody joined, or tried to.
@@ -407,7 +390,6 @@ pub enum LogWhat {
         /// The invite; `None` if they used the owner key instead, as the founder does and anybody with that key can.
         invite: Option<EventId>,
         /// Whether the attempt failed, so that they were not let in.
-        #[serde(default)]
         is_refused: bool,
     },
     /// A member added a device.

@@ -83,7 +83,6 @@ pub struct MoveOfferView {
     pub unconfirmed: Vec<String>,
     /// This device's messages of the last 90 days in the old topic that a member has not confirmed, newest first. After
     /// the move, they are only delivered if the user forwards them.
-    #[serde(default)]
     pub messages: Vec<UnconfirmedMessage>,
 }
 

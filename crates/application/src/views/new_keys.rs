@@ -50,8 +50,7 @@ pub struct RemadeView {
     /// The members of the old topic who have not joined the new one, except those for whom the owner has stopped
     /// waiting.
     pub missing: Vec<AuthorView>,
-    /// The id of the old topic; `None` if the node runs an older version.
-    #[serde(default)]
+    /// The id of the old topic; `None` in a checklist line that a device stored before 0.5.0.
     pub old_topic_id: Option<TopicId>,
     /// Whether the old topic has stopped on this device, so that nothing is left to do.
     #[serde(default)]
@@ -62,7 +61,6 @@ pub struct RemadeView {
     /// The people who were members when the theft was reported, and are out of the old topic now. The thief may have
     /// removed them, or the owner did after her backup. The new topic does not wait for them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<AuthorView>>", optional))]
     pub removed: Vec<AuthorView>,
     /// The members who have joined, each with the safety words to compare before they move. Only `topic.remake` fills
     /// it.

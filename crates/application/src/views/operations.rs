@@ -41,10 +41,8 @@ pub struct ProgressView {
     /// The current step.
     pub step: Step,
     /// The bytes, topics or messages of this step that are done.
-    #[cfg_attr(feature = "typescript", ts(type = "number"))]
     pub done: u64,
     /// How many the step has.
-    #[cfg_attr(feature = "typescript", ts(type = "number"))]
     pub total: u64,
     /// The three words that both devices of a pairing show, while the user can compare them.
     #[serde(default, skip_serializing_if = "Option::is_none")]

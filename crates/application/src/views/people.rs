@@ -16,7 +16,6 @@ pub struct PersonView {
     /// The reader's topics in which this person is or was seen, by name.
     pub topics: Vec<TopicName>,
     /// The ids of those topics, in the same order.
-    #[serde(default)]
     pub topic_ids: Vec<TopicId>,
     /// Whether the reader has muted them.
     pub is_muted: bool,

@@ -60,17 +60,13 @@ pub struct NotificationView {
     /// The id of its topic.
     pub topic_id: TopicId,
     /// The title of its topic.
-    #[serde(default)]
     pub title: Option<String>,
     /// Whether its topic is a direct message.
-    #[serde(default)]
     pub is_talk: bool,
     /// The user's nickname for its author.
-    #[serde(default)]
     pub nickname: Option<String>,
     /// Whether it is old news: a device of this person has read it, or it was written before this device joined the
     /// topic.
-    #[serde(default)]
     pub is_old: bool,
 }
 

@@ -18,11 +18,9 @@ pub struct PresenceView {
     /// Whether this device sends and shows typing indicators.
     pub shares_typing: bool,
     /// How far the others have read this person's posts. Empty unless this device shares read marks.
-    #[serde(default)]
     pub read: Vec<ReadView>,
-    /// Whether this device sends and shows read marks; `None` if the node runs an older version.
-    #[serde(default)]
-    pub shares_reading: Option<bool>,
+    /// Whether this device sends and shows read marks.
+    pub shares_reading: bool,
 }
 
 /// Whether a person is online.
@@ -40,7 +38,6 @@ pub struct PersonPresence {
     /// Their devices that are online.
     pub online_devices: Vec<PeerId>,
     /// Whether they are using kukuri now. A node that merely runs is not active.
-    #[serde(default)]
     pub is_active: bool,
     /// When this device last saw them active; `None` while they are, or if it never did.
     #[serde(default, with = "json::time_option")]

@@ -17,6 +17,5 @@ pub struct TimerView {
     pub revision: EventId,
     /// In a `timer_change`: those of the user's latest posts that have missed a timer, newest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<EventId>>", optional))]
     pub missed_posts: Vec<EventId>,
 }

@@ -2,8 +2,6 @@
 //!
 //! The main view of a topic, [`TopicView`], is in the parent module.
 
-use std::fmt;
-
 use kukuri_domain::{EventId, TopicId, TopicName, TopicRef, shared_text::SharedText};
 use serde::{Deserialize, Serialize};
 
@@ -39,7 +37,8 @@ pub struct SharedTextView {
 /// A topic's id and name, for a front end that refers to the topic again later.
 ///
 /// It prints as the name, but requests use the id, because the name may pass to another topic meanwhile.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, derive_more::Display)]
+#[display("{name}")]
 pub struct NamedTopic {
     /// Id.
     pub id: TopicId,
@@ -83,12 +82,6 @@ impl From<&NamedTopic> for TopicRef {
     }
 }
 
-impl fmt::Display for NamedTopic {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.name.fmt(f)
-    }
-}
-
 /// The storage limits that a public topic has reached. The user's own events are stored all the same.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
@@ -123,12 +116,10 @@ pub struct LeftTopicView {
     /// Whether this device has its owner key, which founded it and names its admins.
     pub has_owner_key: bool,
     /// Whether it was a direct message.
-    #[serde(default)]
     pub is_talk: bool,
     /// Whether the user has moved to a topic that replaces it. That topic then shows this one's posts too. Absent if
     /// not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_replaced: bool,
     /// What to call it, as in the view of a joined topic. Absent unless an admin has set a title.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -198,7 +189,6 @@ pub struct SyncView {
     /// How many of the user's events are dated in the future by a wrong clock, and have reached no member. Absent if
     /// there are none.
     #[serde(default, skip_serializing_if = "super::is_zero")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<u64>", optional))]
     pub dated_ahead: u64,
     /// The limits that the topic has reached; absent while it has reached none.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -20,7 +20,6 @@ const VERSION: &str = "2.0";
 /// A message to a node. One without `id` wants no answer.
 #[derive(Debug, Deserialize)]
 pub(crate) struct Message {
-    #[serde(default)]
     pub(crate) id: Option<Value>,
     pub(crate) method: String,
     #[serde(default)]
@@ -213,13 +212,9 @@ pub(crate) enum Incoming {
 pub(crate) fn parse_incoming(line: &str) -> Result<Incoming, serde_json::Error> {
     #[derive(Deserialize)]
     struct Message {
-        #[serde(default)]
         id: Option<u64>,
-        #[serde(default)]
         result: Option<Value>,
-        #[serde(default)]
         error: Option<Failed>,
-        #[serde(default)]
         params: Option<NoticeParams>,
     }
     #[derive(Deserialize)]
@@ -227,7 +222,6 @@ pub(crate) fn parse_incoming(line: &str) -> Result<Incoming, serde_json::Error> 
         #[serde(default)]
         code: i32,
         message: String,
-        #[serde(default)]
         data: Option<Failure>,
     }
     let message: Message = serde_json::from_str(line)?;

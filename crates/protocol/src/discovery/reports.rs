@@ -101,7 +101,7 @@ pub struct AttemptView {
     )]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub reason: Option<Reason>,
-    /// The same in every language. `None` while it goes on, and from an older node.
+    /// The reason in every language. `None` while the attempt runs, and in the form that `--json` prints.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub words: Option<Words>,

@@ -666,7 +666,6 @@ mod tests {
     }
 
     fn after_removal(cure: Cure) -> OwnDevicesView {
-        let own = serde_json::json!({ "devices": [], "topics": 1, "can_add": true });
         let checklist = ChecklistView {
             removed: vec![RemovedDeviceView {
                 peer_id: PeerId([0x3f; 32]),
@@ -683,7 +682,12 @@ mod tests {
         };
         OwnDevicesView {
             checklist,
-            ..serde_json::from_value(own).expect("a view")
+            devices: Vec::new(),
+            topics: 1,
+            can_add: true,
+            is_closed: false,
+            is_removed: false,
+            paired_at: None,
         }
     }
 

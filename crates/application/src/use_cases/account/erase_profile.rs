@@ -30,10 +30,8 @@ pub struct ErasePreview {
     /// Owner keys are never synced to other devices, so these may be the only copies.
     pub owner_keys: Option<Vec<TopicName>>,
     /// The files that no other device is known to have. `None` if its database does not open.
-    #[serde(default)]
     pub files_only_here: Option<FileTotal>,
     /// The writes in private topics that no other device is known to have. `None` if its database does not open.
-    #[serde(default)]
     pub undelivered: Option<Vec<UndeliveredView>>,
 }
 

@@ -327,7 +327,7 @@ async fn the_setting_ends_read_marks_both_ways() {
     let (of_bob, written_at) = bob.post("yes").await;
     ann.read(of_bob).await;
     sleep(30 * SECOND).await;
-    assert_eq!(ann.presence().await.shares_reading, Some(false));
+    assert!(!ann.presence().await.shares_reading);
     assert_eq!((ann.readers().await, bob.readers().await), (vec![], vec![]));
 
     ann.client.share_reading(true).await.expect("stored");

@@ -45,10 +45,8 @@ pub struct ReadQuery {
     /// The most posts to return, up to [`PAGE_POSTS_MAX`].
     pub limit: u32,
     /// Only posts before this point. `None` asks for the newest.
-    #[serde(default)]
     pub before: Option<Before>,
     /// Only posts of this author.
-    #[serde(default)]
     pub author: Option<AuthorId>,
     /// Only the first posts of threads, and answers to posts that are not here.
     #[serde(default)]
@@ -79,7 +77,6 @@ pub struct Posts {
     /// Unread posts that arrived late, and so are older than this page. They come oldest first, up to the same limit,
     /// and only with the newest page of an unfiltered query. Absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<PostView>>", optional))]
     pub earlier: Vec<PostView>,
 }
 
