@@ -12,7 +12,10 @@ use crate::{limits::PEER_ADDRESSES_MAX, text_form::serde_as_text_or_bytes};
 
 /// An endpoint's public key (ed25519), which is its identity in QUIC. It is neither the author
 /// of posts nor the device: those are different keys.
-#[derive(derive_more::Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(
+    derive_more::Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, derive_more::Display,
+)]
+#[display("{}", hex::encode(_0))]
 #[debug("PeerId({})", self.short())]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(type = "string"))]
 pub struct PeerId(pub [u8; 32]);
@@ -26,28 +29,15 @@ impl PeerId {
     }
 }
 
-impl fmt::Display for PeerId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&hex::encode(self.0))
-    }
-}
-
 /// One way to reach a peer.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, derive_more::Display,
+)]
 pub enum PeerAddress {
     /// UDP address.
     Ip(SocketAddr),
     /// URL of the relay that the peer listens on.
     Relay(String),
-}
-
-impl fmt::Display for PeerAddress {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            PeerAddress::Ip(addr) => addr.fmt(f),
-            PeerAddress::Relay(url) => f.write_str(url),
-        }
-    }
 }
 
 /// A peer with its addresses, as written in the configuration: `<endpoint id>@ADDR`, several

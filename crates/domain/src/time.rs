@@ -3,16 +3,26 @@
 //! Owns the two clocks that rules need: wall time, which peers share and which may jump, and
 //! monotonic time, which only measures. Must never read either.
 
-use std::fmt;
-
 use serde::{Deserialize, Serialize};
 
 use crate::limits::EVENT_FUTURE_MS_MAX;
 
 /// Milliseconds since the Unix epoch, UTC.
 #[derive(
-    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize,
+    Debug,
+    Clone,
+    Copy,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Default,
+    Serialize,
+    Deserialize,
+    derive_more::Display,
 )]
+#[display("{_0} ms")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct UnixMs(pub u64);
 
@@ -47,12 +57,6 @@ impl UnixMs {
     /// trusted, and nothing is deleted for it: it may be today's clock that is behind.
     pub fn is_ahead_of(self, now: Self) -> bool {
         self.0 > now.0.saturating_add(EVENT_FUTURE_MS_MAX)
-    }
-}
-
-impl fmt::Display for UnixMs {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} ms", self.0)
     }
 }
 

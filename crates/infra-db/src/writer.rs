@@ -76,14 +76,14 @@ use retention::{Outcome, Retention};
 
 /// The most events in one batch, unless a single commit has more. It bounds how long the first
 /// event waits for the last.
-const GROUP_EVENTS_MAX: usize = 2_048;
+const BATCH_EVENTS_MAX: usize = 2_048;
 
 /// The most bytes of events in one batch, not counting its last commit. It bounds how far a topic
 /// can exceed its limits.
-const GROUP_BYTES_MAX: usize = 2 << 20;
+const BATCH_BYTES_MAX: usize = 2 << 20;
 
 /// The most changes in one batch.
-const GROUP_WRITES_MAX: usize = 1_000;
+const BATCH_WRITES_MAX: usize = 1_000;
 
 /// The most changes that may wait for the writer; further callers block. It equals two batches of
 /// single events.
@@ -546,13 +546,13 @@ fn run(setup: Setup, jobs: &Receiver<Job>) -> Result<(), StoreError> {
     let mut writer = Writer::new(setup);
     writer.resume_pending_work();
     while let Some(first) = writer.next(jobs) {
-        let (writes, replies) = group(first, jobs);
+        let (writes, replies) = collect_batch(first, jobs);
         let events: usize = writes.iter().map(Write::events).sum();
         let (writes, replies) = writer.admit(writes, replies);
         let began = Instant::now();
         let step = u64::from(writes.iter().any(Write::changes_revision));
         revision.fetch_add(step, Ordering::SeqCst);
-        let committed = writer.commit_group(&writes);
+        let committed = writer.commit_batch(&writes);
         revision.fetch_add(step, Ordering::SeqCst);
         commits.record(began.elapsed());
         match committed {
@@ -582,12 +582,12 @@ fn run(setup: Setup, jobs: &Receiver<Job>) -> Result<(), StoreError> {
 }
 
 /// Collects the waiting changes into one batch, up to the batch's limits.
-fn group(first: Job, jobs: &Receiver<Job>) -> (Vec<Write>, Vec<Reply>) {
+fn collect_batch(first: Job, jobs: &Receiver<Job>) -> (Vec<Write>, Vec<Reply>) {
     let mut events = first.write.events();
     let mut bytes = first.write.bytes();
     let mut writes = vec![first.write];
     let mut replies = vec![first.reply];
-    while events < GROUP_EVENTS_MAX && bytes < GROUP_BYTES_MAX && writes.len() < GROUP_WRITES_MAX {
+    while events < BATCH_EVENTS_MAX && bytes < BATCH_BYTES_MAX && writes.len() < BATCH_WRITES_MAX {
         // An error means that no change waits. `Writer::next` notices that the senders are gone.
         let next = match writes[..] {
             [Write::Sent { .. }] => jobs.recv_timeout(SENT_WAITS).ok(),

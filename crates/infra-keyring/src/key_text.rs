@@ -50,24 +50,16 @@ pub enum KeyTextError {
 }
 
 /// A secret key that was read from text.
+#[derive(derive_more::Debug)]
 pub enum WrittenKey {
     /// In the clear.
-    Plain(SecretBytes),
+    Plain(#[debug(skip)] SecretBytes),
     /// Sealed with a passphrase.
-    Sealed(SealedKey),
+    Sealed(#[debug(skip)] SealedKey),
 }
 
 /// A key that a passphrase opens.
 pub struct SealedKey(Box<EncryptedSecretKey>);
-
-impl std::fmt::Debug for WrittenKey {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(match self {
-            WrittenKey::Plain(_) => "Plain(..)",
-            WrittenKey::Sealed(_) => "Sealed(..)",
-        })
-    }
-}
 
 impl WrittenKey {
     /// Reads one of the three forms. White space does not count, wherever it is, nor do capitals.

@@ -6,7 +6,7 @@
 //! and never read it from a file that others can write.
 
 use std::{
-    fmt, fs,
+    fs,
     io::{self, BufRead, Read as _},
     path::{Path, PathBuf},
     sync::OnceLock,
@@ -187,29 +187,18 @@ pub type Prompt = Box<dyn Fn(Ask) -> io::Result<String> + Send + Sync>;
 
 /// Where a vault's passphrase comes from. It is asked for only when it is needed, and once in
 /// the life of a vault that it opens.
+#[derive(derive_more::Debug)]
 pub enum PassphraseSource {
     /// It is known already.
-    Given(Passphrase),
+    Given(#[debug(skip)] Passphrase),
     /// The first line of a file that only its owner can write (`keyring.passphrase_file`).
-    File(PathBuf),
+    File(#[debug(skip)] PathBuf),
     /// The first line of standard input, which is read once and then kept here.
-    StandardInput(OnceLock<Passphrase>),
+    StandardInput(#[debug(skip)] OnceLock<Passphrase>),
     /// A person at a terminal.
-    Prompt(Prompt),
+    Prompt(#[debug(skip)] Prompt),
     /// There is nobody to ask: the vault answers [`VaultError::PassphraseNeeded`].
     Nobody,
-}
-
-impl fmt::Debug for PassphraseSource {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            PassphraseSource::Given(_) => "Given(..)",
-            PassphraseSource::File(_) => "File(..)",
-            PassphraseSource::StandardInput(_) => "StandardInput(..)",
-            PassphraseSource::Prompt(_) => "Prompt(..)",
-            PassphraseSource::Nobody => "Nobody",
-        })
-    }
 }
 
 /// Why a source gave no passphrase. It is the cause inside [`VaultError::Locked`].

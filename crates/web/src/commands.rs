@@ -191,8 +191,7 @@ async fn run(
             timer_ms,
         } => {
             let key = key.map_or_else(|| RequestKey::new(browser.clone(), random_name()), Ok)?;
-            let publish =
-                |files| client.post_once_with_timer(&key, &topic, &text, reply_to, files, timer_ms);
+            let publish = |files| client.post_once(&key, &topic, &text, reply_to, files, timer_ms);
             match drafts.post_by(files, publish).await {
                 Ok(post) => post,
                 // The first try of a repeated request has used the files up.

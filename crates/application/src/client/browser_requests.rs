@@ -187,7 +187,7 @@ impl Client {
                     },
                 ) => {
                     return self
-                        .post_once_with_timer(key, &topic, &text, reply_to, files, timer_ms)
+                        .post_once(key, &topic, &text, reply_to, files, timer_ms)
                         .await;
                 }
                 (_, request) => self.call_recording(browser, request),
@@ -206,21 +206,6 @@ impl Client {
     /// # Errors
     /// Those of [`publish`](Self::publish).
     pub fn post_once<'a>(
-        &'a self,
-        key: &'a RequestKey,
-        topic: &'a TopicRef,
-        text: &'a str,
-        reply_to: Option<EventId>,
-        files: Vec<FileForm>,
-    ) -> Pending<'a, Value> {
-        self.post_once_with_timer(key, topic, text, reply_to, files, None)
-    }
-
-    /// Like `post_once`, for [`publish_with_timer`](Self::publish_with_timer).
-    ///
-    /// # Errors
-    /// Those of that request.
-    pub fn post_once_with_timer<'a>(
         &'a self,
         key: &'a RequestKey,
         topic: &'a TopicRef,

@@ -2,7 +2,7 @@
 //!
 //! Owns what a key may be. Must never change one: keys differ where their bytes do.
 
-use std::{fmt, str::FromStr};
+use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
@@ -11,7 +11,19 @@ use unicode_normalization::UnicodeNormalization as _;
 use crate::limits::ENTRY_KEY_BYTES_MAX;
 
 /// A key: 1 to 256 bytes of UTF-8, any characters, compared by bytes.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Debug,
+    Clone,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    derive_more::Display,
+    derive_more::Into,
+)]
 #[serde(try_from = "String", into = "String")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(type = "string"))]
 pub struct EntryKey(String);
@@ -81,12 +93,6 @@ fn is_unseen(c: char) -> bool {
     is_format || c.is_control() && !c.is_whitespace()
 }
 
-impl fmt::Display for EntryKey {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
-    }
-}
-
 impl FromStr for EntryKey {
     type Err = EntryKeyError;
 
@@ -100,12 +106,6 @@ impl TryFrom<String> for EntryKey {
 
     fn try_from(text: String) -> Result<Self, Self::Error> {
         Self::new(text)
-    }
-}
-
-impl From<EntryKey> for String {
-    fn from(key: EntryKey) -> Self {
-        key.0
     }
 }
 

@@ -13,20 +13,15 @@ pub(super) const GROUP_TAG: &str = "h";
 pub(crate) const PROTECTED_TAG: &str = "-";
 
 /// Which topic an event is for.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, derive_more::From)]
 pub enum TopicTag<'a> {
     /// A public topic: `["t", NAME]`.
+    #[from]
     Public(&'a TopicName),
     /// A circle topic: as a public one, and its pages and labels have `["circle", ID]` instead.
     Circle(&'a TopicName, TopicId),
     /// A private topic: `["h", GROUP TAG]` and `["-"]`.
     Private(GroupId),
-}
-
-impl<'a> From<&'a TopicName> for TopicTag<'a> {
-    fn from(name: &'a TopicName) -> Self {
-        Self::Public(name)
-    }
 }
 
 impl TopicKeys {

@@ -1,6 +1,6 @@
 //! The hashes and the id of a file.
 
-use std::{fmt, ops::Range, str::FromStr};
+use std::{ops::Range, str::FromStr};
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error as _};
 use thiserror::Error;
@@ -24,7 +24,8 @@ hex_id!(Sha256Hash);
 serde_as_text_or_bytes!(FileHash);
 
 /// A file of 1 to [`FILE_BYTES_MAX`] bytes. Its text is `<hash>-<size>`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, derive_more::Display)]
+#[display("{hash}-{size}")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(type = "string"))]
 pub struct FileId {
     hash: FileHash,
@@ -69,12 +70,6 @@ impl FileId {
     pub fn piece_len(&self, index: u32) -> usize {
         let range = self.piece_range(index);
         (range.end - range.start) as usize
-    }
-}
-
-impl fmt::Display for FileId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}-{}", self.hash, self.size)
     }
 }
 

@@ -18,10 +18,11 @@ const ID_DIGITS: usize = 64;
 /// A topic as it is named on a command line: a name with or without `#`, or `id:` and at least
 /// eight hexadecimal digits of its id. A name may begin with `id:` too; with `#` before it a text is
 /// always a name.
-#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, derive_more::From)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(type = "string"))]
 pub enum TopicRef {
     /// By name, as it was typed; see [`Self::to_join`].
+    #[from]
     Name(TopicName),
     /// By the beginning of its id, in lower-case hexadecimal digits.
     IdPrefix(String),
@@ -92,12 +93,6 @@ impl TopicRef {
             TopicRef::Name(typed) => (typed.current() == name.current()).then_some(Fit::LooksSame),
             TopicRef::IdPrefix(_) => None,
         }
-    }
-}
-
-impl From<TopicName> for TopicRef {
-    fn from(name: TopicName) -> Self {
-        TopicRef::Name(name)
     }
 }
 

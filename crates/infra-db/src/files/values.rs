@@ -14,7 +14,7 @@ use kukuri_ports::{FileUse, UsedBy};
 use rusqlite::{Connection, Row, params};
 
 use crate::{
-    convert::{EVENT, EVENT_COLUMNS, number, signed_event},
+    convert::{EVENT, EVENT_COLUMNS, event_id, number, signed_event},
     sql,
 };
 
@@ -128,8 +128,4 @@ fn last_deletion(
         }
     }
     Ok(None)
-}
-
-fn event_id(row: &Row<'_>) -> rusqlite::Result<EventId> {
-    row.get(0).map(EventId)
 }

@@ -142,7 +142,7 @@ pub(super) fn all(
                 erasure::erase(conn, *topic, room)?;
                 Written::Done
             }
-            Write::EraseEvents(_) => unreachable!("erasing joins no group"),
+            Write::EraseEvents(_) => unreachable!("erasing joins no batch"),
             Write::CancelErasing { topic, author } => {
                 erasing::cancel(conn, *topic, *author)?;
                 Written::Done

@@ -31,7 +31,7 @@ pub(super) enum Room {
 
 impl Writer {
     /// Commits a batch. If it leaves or erases a topic, a full disk does not stop it.
-    pub(super) fn commit_group(&mut self, writes: &[Write]) -> Result<Vec<Written>, WriteError> {
+    pub(super) fn commit_batch(&mut self, writes: &[Write]) -> Result<Vec<Written>, WriteError> {
         let first = self.commit(writes, Room::Enough);
         let written = match first.map_err(|error| write_error(&self.access.path, error)) {
             Err(error)

@@ -1,4 +1,4 @@
-//! Groups and failed groups, seen from inside.
+//! Batches and failed batches, seen from inside.
 
 use futures_util::FutureExt as _;
 use kukuri_ports::testing::{clock::ManualClock, contract};
@@ -67,7 +67,7 @@ fn execute(writer: &Writer, text: &str) {
 }
 
 fn store(writer: &mut Writer, events: Vec<VerifiedEvent>, origin: Origin) {
-    let stored = writer.commit_group(&[commit(events, origin)]);
+    let stored = writer.commit_batch(&[commit(events, origin)]);
     stored.expect("they are stored");
 }
 
@@ -77,7 +77,7 @@ fn stored(writer: &Writer) -> i64 {
 }
 
 #[test]
-fn what_waits_forms_one_group_up_to_its_size() {
+fn what_waits_forms_one_batch_up_to_its_size() {
     let (sender, jobs) = mpsc::channel();
     let event = contract::event(1, "hi", UnixMs(1));
     for n in [1_600, 447, 1, 1] {
@@ -86,25 +86,25 @@ fn what_waits_forms_one_group_up_to_its_size() {
             .expect("taken");
     }
     let (first, _outcome) = job(Write::Leave(TOPIC));
-    let (writes, replies) = group(first, &jobs);
+    let (writes, replies) = collect_batch(first, &jobs);
     assert_eq!(
         writes.iter().map(Write::events).collect::<Vec<_>>(),
         [0, 1_600, 447, 1]
     );
     assert_eq!(replies.len(), writes.len());
-    let (writes, _) = group(jobs.try_recv().expect("the fourth commit"), &jobs);
+    let (writes, _) = collect_batch(jobs.try_recv().expect("the fourth commit"), &jobs);
     assert_eq!(writes.len(), 1);
 }
 
 #[test]
-fn large_events_form_small_groups() {
+fn large_events_form_small_batches() {
     let (sender, jobs) = mpsc::channel();
     let event = contract::event(1, &"x".repeat(100_000), UnixMs(1));
     for _ in 0..40 {
         let write = commit(vec![event.clone()], Origin::Peer);
         sender.send(job(write).0).expect("taken");
     }
-    let (writes, _) = group(jobs.try_recv().expect("the first"), &jobs);
+    let (writes, _) = collect_batch(jobs.try_recv().expect("the first"), &jobs);
     assert_eq!(writes.len(), 21);
 }
 
@@ -117,7 +117,7 @@ fn the_record_that_a_post_was_sent_waits_for_another_change() {
         neighbours: 1,
     };
     let began = Instant::now();
-    let (writes, _) = group(job(sent).0, &jobs);
+    let (writes, _) = collect_batch(job(sent).0, &jobs);
     assert!(began.elapsed() >= SENT_WAITS);
     assert_eq!(writes.len(), 1, "none came, so it is committed alone");
 }
@@ -131,16 +131,16 @@ async fn a_caller_that_finds_the_queue_full_waits_for_the_writer() {
     let _outcome = first.expect("there is room");
     let mut second = Box::pin(intake.hand_over(Write::Leave(TOPIC)));
     assert!(second.as_mut().now_or_never().is_none());
-    group(arriving.recv().expect("the first"), &arriving);
+    collect_batch(arriving.recv().expect("the first"), &arriving);
     let _outcome = second.await.expect("there is room again");
-    group(arriving.recv().expect("the second"), &arriving);
+    collect_batch(arriving.recv().expect("the second"), &arriving);
     drop(arriving);
     let late = intake.hand_over(Write::Leave(TOPIC)).await;
     assert!(matches!(late, Err(StoreError::Closed)));
 }
 
 #[test]
-fn the_group_decides_how_durable_its_commit_is() {
+fn the_batch_decides_how_durable_its_commit_is() {
     let home = tempfile::tempdir().expect("a temporary folder");
     let mut writer = writer(&home);
     let events = contract::events(4);
@@ -159,7 +159,7 @@ fn the_group_decides_how_durable_its_commit_is() {
         ),
         (vec![Write::Leave(TOPIC)], full),
     ] {
-        writer.commit_group(&writes).expect("commit");
+        writer.commit_batch(&writes).expect("commit");
         let level = sql::integer(conn(&writer), "PRAGMA synchronous");
         assert_eq!(level.expect("a level"), expected);
     }
@@ -186,7 +186,7 @@ fn a_promise_about_a_known_event_reaches_the_log() {
 }
 
 #[test]
-fn a_failed_group_leaves_nothing_and_fails_for_every_caller() {
+fn a_failed_batch_leaves_nothing_and_fails_for_every_caller() {
     let home = tempfile::tempdir().expect("a temporary folder");
     let writer = writer(&home);
     let pages = sql::integer(conn(&writer), "PRAGMA page_count").expect("a number");
@@ -211,7 +211,7 @@ fn a_failed_group_leaves_nothing_and_fails_for_every_caller() {
 }
 
 #[test]
-fn after_a_failure_the_next_group_succeeds() {
+fn after_a_failure_the_next_batch_succeeds() {
     let home = tempfile::tempdir().expect("a temporary folder");
     let mut writer = writer(&home);
     let events = contract::events(300);
@@ -222,12 +222,12 @@ fn after_a_failure_the_next_group_succeeds() {
 
     assert!(
         writer
-            .commit_group(&[commit(events.clone(), Origin::Local)])
+            .commit_batch(&[commit(events.clone(), Origin::Local)])
             .is_err()
     );
     // The limit went with the connection, as when a disk has room again.
     let written = writer
-        .commit_group(&[commit(events.clone(), Origin::Local)])
+        .commit_batch(&[commit(events.clone(), Origin::Local)])
         .expect("commit");
     let [Written::Commits(commits)] = &written[..] else {
         panic!("one outcome")
@@ -235,7 +235,7 @@ fn after_a_failure_the_next_group_succeeds() {
     let new: Vec<bool> = commits.iter().map(|c| c.is_new).collect();
     assert!(
         !new[0] && new[1..].iter().all(|n| *n),
-        "nothing of the failed group was stored"
+        "nothing of the failed batch was stored"
     );
     assert_eq!(stored(&writer), 300);
 }

@@ -4,7 +4,7 @@
 //! an input is handled at once, under a lock, and its outputs go to an [`Outbox`] or a [`Delivery`], neither of which
 //! waits. Must never hold that lock across an await.
 
-use std::{collections::HashMap, fmt, sync::Arc};
+use std::{collections::HashMap, sync::Arc};
 
 use futures_util::{StreamExt as _, stream::FuturesUnordered};
 use iroh::{
@@ -41,8 +41,8 @@ use crate::{
 };
 
 /// Gossip in all topics of one network. Cheap to clone.
-#[derive(Clone)]
-pub(crate) struct Driver(Arc<Inner>);
+#[derive(derive_more::Debug, Clone)]
+pub(crate) struct Driver(#[debug(skip)] Arc<Inner>);
 
 struct Inner {
     endpoint: Endpoint,
@@ -334,11 +334,5 @@ impl ProtocolHandler for Driver {
     async fn accept(&self, connection: Connection) -> Result<(), AcceptError> {
         self.adopt(connection);
         Ok(())
-    }
-}
-
-impl fmt::Debug for Driver {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Driver(..)")
     }
 }

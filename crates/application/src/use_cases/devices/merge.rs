@@ -5,7 +5,7 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    fmt, iter,
+    iter,
     str::FromStr,
 };
 
@@ -13,11 +13,13 @@ use kukuri_domain::{AuthorId, EntryKey, EventId, TopicId, TopicName};
 use serde::{Deserialize, Serialize};
 
 /// An element of the set that the devices keep in sync.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, derive_more::Display)]
 pub(super) enum Item {
     /// A joined topic.
+    #[display("topic/{_0}")]
     Topic(TopicId),
     /// A muted author.
+    #[display("muted/{_0}")]
     Muted(AuthorId),
 }
 
@@ -34,16 +36,6 @@ impl Item {
         iter::once(kind)
             .chain(digits.chars().take(SHORT_DIGITS))
             .collect()
-    }
-}
-
-/// Formats the key of the item's entry.
-impl fmt::Display for Item {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Topic(id) => write!(f, "topic/{id}"),
-            Self::Muted(author) => write!(f, "muted/{author}"),
-        }
     }
 }
 

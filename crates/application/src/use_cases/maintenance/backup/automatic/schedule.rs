@@ -52,15 +52,6 @@ struct Run {
     retry: Option<(String, Instant)>,
 }
 
-/// Cancels a backup's blocking work when the node stops and drops the task.
-struct CancelOnDrop(Progress);
-
-impl Drop for CancelOnDrop {
-    fn drop(&mut self) {
-        self.0.cancel();
-    }
-}
-
 impl Schedule {
     pub(crate) fn new(
         backups: AutoBackups,
@@ -157,13 +148,14 @@ impl Schedule {
     ) -> Result<(), Failure> {
         let unlocked = self.files.unlock(settings).await;
         let unlocked = &unlocked.inspect_err(|failure| self.backups.record_failure(failure))?;
-        let progress = CancelOnDrop(Progress::default());
-        let mut making = pin!(self.backups.make(unlocked, &progress.0));
+        // Cancel the backup's blocking work if the node stops and drops this task.
+        let progress = std::mem::DropGuard::new(Progress::default(), |it| it.cancel());
+        let mut making = pin!(self.backups.make(unlocked, &progress));
         let made = tokio::select! {
             biased;
             made = &mut making => made,
             () = self.outdated(fingerprint, &run.changed) => {
-                progress.0.cancel();
+                progress.cancel();
                 making.await
             }
         };
