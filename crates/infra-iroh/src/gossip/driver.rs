@@ -4,11 +4,7 @@
 //! an input is handled at once, under a lock, and its outputs go to an [`Outbox`] or a [`Delivery`], neither of which
 //! waits. Must never hold that lock across an await.
 
-use std::{
-    collections::HashMap,
-    fmt,
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
-};
+use std::{collections::HashMap, sync::Arc};
 
 use futures_util::{StreamExt as _, stream::FuturesUnordered};
 use iroh::{
@@ -25,6 +21,7 @@ use iroh_gossip::{
     },
 };
 use kukuri_domain::{SwarmId, limits::GOSSIP_MESSAGE_BYTES_MAX};
+use parking_lot::{Mutex, MutexGuard};
 use rand::rngs::StdRng;
 use tokio::{
     sync::Notify,
@@ -44,8 +41,8 @@ use crate::{
 };
 
 /// Gossip in all topics of one network. Cheap to clone.
-#[derive(Clone)]
-pub(crate) struct Driver(Arc<Inner>);
+#[derive(derive_more::Debug, Clone)]
+pub(crate) struct Driver(#[debug(skip)] Arc<Inner>);
 
 struct Inner {
     endpoint: Endpoint,
@@ -314,7 +311,7 @@ impl Driver {
 
     fn lock(&self) -> MutexGuard<'_, Table> {
         // If a peer's message makes the library panic, only that peer's reader ends.
-        self.0.table.lock().unwrap_or_else(PoisonError::into_inner)
+        self.0.table.lock()
     }
 }
 
@@ -337,11 +334,5 @@ impl ProtocolHandler for Driver {
     async fn accept(&self, connection: Connection) -> Result<(), AcceptError> {
         self.adopt(connection);
         Ok(())
-    }
-}
-
-impl fmt::Debug for Driver {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Driver(..)")
     }
 }
