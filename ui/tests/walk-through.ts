@@ -57,7 +57,7 @@ const accept: Step = async (page, { ken, invites }) => {
   const ticket = await page.evaluate<string>("ticket");
   await page.locator("#join-invite").fill(`${invites}\n\n${ticket}`);
   await pressMain(page);
-  await page.locator(".claims-tick input").check();
+  await page.locator(".safety-words").waitFor();
 };
 
 const write: Step = async (page, words) => {
@@ -65,7 +65,7 @@ const write: Step = async (page, words) => {
   await page.keyboard.press("Escape");
   const topic = JSON.stringify(words.topic);
   const ken = JSON.stringify(await page.evaluate(`letKenIn(${topic})`));
-  await page.locator(".timeline-notice .notice-actions").waitFor();
+  await page.locator(".empty-actions .button-main .lucide-user-plus").waitFor({ state: "hidden" });
   await page.locator(".composer textarea").fill(words.question);
   await page.keyboard.press("Enter");
   await page.locator(".delivery").waitFor();

@@ -171,6 +171,7 @@ impl AppProfile {
         };
         let config = format!(
             "[network]\nmode = \"serverless\"\nbind = [\"127.0.0.1:0\"]\nport_mapping = false\n\n\
+             [mailbox]\nsuggested = []\n\n\
              [discovery.mdns]\nenabled = false\n\n\
              [discovery.dht]\nenabled = {}\nbootstrap = {dht:?}\n",
             !dht.is_empty()

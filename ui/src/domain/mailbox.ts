@@ -12,9 +12,20 @@ export const canHaveMailbox = (topic: TopicView): boolean => isMember(topic) && 
 export const isOn = (mailbox: MailboxView | undefined): boolean =>
   mailbox?.relays.some(({ state }) => state !== "clearing") ?? false;
 
+/** Whether a server has been read, and holds all that this device has to send. */
+export const isSettled = (mailbox: MailboxView | undefined): boolean =>
+  mailbox?.relays.some(({ state }) => state === "ready") ?? false;
+
 /** Whether the topic could have a mailbox, and this device uses none. */
 export const lacksMailbox = (topic: TopicView): boolean =>
   canHaveMailbox(topic) && !isOn(topic.mailbox);
+
+/** Whether it is a group without a mailbox, in which the user has not said no to one. */
+export const isUnasked = (topic: TopicView): boolean =>
+  lacksMailbox(topic) &&
+  topic.talk === undefined &&
+  topic.mailbox?.is_off !== true &&
+  topic.mailbox?.declined == null;
 
 /** Why posts stay out of a mailbox that is on. */
 export const pauseOf = (mailbox: MailboxView | undefined): MailboxPause | null =>

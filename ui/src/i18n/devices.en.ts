@@ -163,7 +163,9 @@ export const devicesEn = {
       "The removed device had a key of your notes. kukuri is moving them to where it cannot read.",
     invites: {
       open: (n: number) =>
-        `The thief may have read ${n === 1 ? "1 invite that has" : `${grouped(n)} invites that have`} not been revoked.`,
+        n === 0
+          ? "The thief may have read invites that another device keeps."
+          : `The thief may have read ${n === 1 ? "1 invite that has" : `${grouped(n)} invites that have`} not been revoked.`,
       revoke: "Revoke all invites",
       ask: (names: readonly string[]) => `Ask ${either(names)} to revoke all invites.`,
       elsewhere: "Revoke all invites on a full device.",

@@ -17,6 +17,7 @@ import { filesEn } from "./files.en";
 import { frameEn } from "./frame.en";
 import { homeEn, inboxEn } from "./inbox.en";
 import { keysEn } from "./keys.en";
+import { joiningEn } from "./joining.en";
 import { mailboxEn } from "./mailbox.en";
 import { timerEn } from "./timer.en";
 import { movesEn } from "./moves.en";
@@ -760,6 +761,7 @@ export const en = {
   devices: devicesEn,
   newKeys: keysEn,
   moves: movesEn,
+  joiningByInvite: joiningEn,
   mailbox: mailboxEn,
   timer: timerEn,
   frame: frameEn,

@@ -17,6 +17,7 @@ import { filesJa } from "./files.ja";
 import { frameJa } from "./frame.ja";
 import { homeJa, inboxJa } from "./inbox.ja";
 import { keysJa } from "./keys.ja";
+import { joiningJa } from "./joining.ja";
 import { mailboxJa } from "./mailbox.ja";
 import { timerJa } from "./timer.ja";
 import { movesJa } from "./moves.ja";
@@ -725,6 +726,7 @@ export const ja: Text = {
   devices: devicesJa,
   newKeys: keysJa,
   moves: movesJa,
+  joiningByInvite: joiningJa,
   mailbox: mailboxJa,
   timer: timerJa,
   frame: frameJa,

@@ -14,9 +14,15 @@ export const mailboxEn = {
   on: "On",
   off: "Off",
   offer: {
-    why: "Messages arrive only while two of you are online together. A mailbox keeps them meanwhile.",
+    why: "Your message has reached nobody yet. A mailbox keeps it until the others are online.",
     open: "Set up a mailbox",
-    later: "Not now",
+  },
+  question: {
+    use: "Use a mailbox, so you need not be online together",
+    uses: "The mailbox is on these servers:",
+    ofInvite:
+      "The invite has a mailbox, so you need not be online together. It is on these servers:",
+    otherwise: "Without it, messages arrive only while two of you are online together.",
   },
   facts: {
     waits: "Messages wait on servers for up to three weeks, so you need not be online together.",

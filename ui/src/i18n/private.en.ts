@@ -172,7 +172,7 @@ export const privateEn = {
     saved: (path: string) => `Saved as ${path}`,
     notSaved: "Could not save the file",
     words: "Safety words",
-    wordsMore: "Compare them by voice.",
+    wordsMore: "To be sure who joins, compare them by voice, now or later.",
     warning: "Whoever uses the invite first can join, and read older messages too.",
     warningMany: "Anyone with the invite can join, and read older messages too.",
     unused: "Not used yet",
@@ -181,8 +181,8 @@ export const privateEn = {
     revoke: "Revoke",
     revoked: "Revoked",
     done: "Done",
-    mustBeHere: "A member must be online when it is used.",
-    onlyNamed: "Keep kukuri running until it is used.",
+    mustBeHere: "Any member who is online when it is used can let them in.",
+    onlyNamed: "This device must be online when it is used. Keep kukuri running until then.",
     notMade: (why: string) => `Could not make the invite: ${why}`,
     notRevoked: "Could not revoke the invite",
   },
@@ -237,7 +237,7 @@ export const privateEn = {
   // A topic that waits for its members, or will not come.
   standing: {
     waits: (name: string | null) =>
-      `You will join as soon as ${name === null ? "a member" : `${name} or another member`} is online. You can close this.`,
+      `Keep kukuri running. You join as soon as ${name === null ? "a member" : `${name} or another member`} is online.`,
     waitsOffline: "No network. kukuri will use the invite when you are back online.",
     out: "You are no longer a member. What you have read stays here.",
     left: "You have left this topic. What you have read stays here.",

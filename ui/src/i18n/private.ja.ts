@@ -154,7 +154,7 @@ export const privateJa: PrivateText = {
     saved: (path) => `${path} に保存しました`,
     notSaved: "ファイルを保存できませんでした",
     words: "照合ワード",
-    wordsMore: "声で読み合わせてください。",
+    wordsMore: "本人かどうか確かめるには、声で読み合わせてください。参加したあとでもできます。",
     warning: "招待を最初に使った 1 人が参加し、以前のメッセージも読めます。",
     warningMany: "招待を持つ人は誰でも参加でき、以前のメッセージも読めます。",
     unused: "まだ使われていません",
@@ -164,7 +164,8 @@ export const privateJa: PrivateText = {
     revoked: "取り消しました",
     done: "完了",
     mustBeHere: "メンバーの誰かがオンラインのときに使えます。",
-    onlyNamed: "使われるまで kukuri を起動したままにしてください。",
+    onlyNamed:
+      "このデバイスがオンラインのときに使えます。使われるまで kukuri を起動したままにしてください。",
     notMade: (why) => `招待を作れませんでした：${why}`,
     notRevoked: "取り消せませんでした",
   },
@@ -216,7 +217,7 @@ export const privateJa: PrivateText = {
 
   standing: {
     waits: (name) =>
-      `${name === null ? "メンバー" : `${san(name)}か、ほかのメンバー`}がオンラインになると参加できます。この画面は閉じてもかまいません。`,
+      `kukuri を起動したままにしてください。${name === null ? "メンバー" : `${san(name)}か、ほかのメンバー`}がオンラインになると参加できます。`,
     waitsOffline: "オフラインです。つながったら、自動でこの招待を使います。",
     out: "あなたはメンバーから外れました。読んだ内容はこのデバイスに残ります。",
     left: "このトピックから退出しました。読んだ内容はこのデバイスに残ります。",

@@ -30,9 +30,7 @@ export const startEn = {
 
   accept: {
     from: (name: string) => `The invite says that it is from ${name}.`,
-    fromKey:
-      "The invite gives no name. To check who sent it, call the sender and compare the five words below. The sender’s account has this public key:",
-    same: (name: string | null) => `${name ?? "The person who invited me"} has the same five words`,
+    fromKey: "The invite gives no name. The sender’s account has this public key:",
     why: "If the words differ, do not join: the invite may be fake.",
     seen: "Members will see your name and IP address.",
   },

@@ -1,4 +1,4 @@
-// What a new family meets first: the pencil, the offer of a mailbox, and the reminder of a backup.
+// What a new family meets first: the pencil, and the reminder of a backup.
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it, vi } from "vitest";
 import { FAMILY, familyOf, KEN_TALK } from "../ipc/mock/family";
@@ -33,16 +33,6 @@ describe("the pencil", () => {
     await waitFor(() => expect(argsOf(mock, "post")).toMatchObject([{ text: "Are you well?" }]));
     expect(talk.mock.calls).toMatchObject([[{ person: familyOf(mock.world).grandpa.pubkey }]]);
   });
-});
-
-it("offers an admin the mailbox once, and switches nothing on", async () => {
-  const { user, mock } = await openFamily();
-  await user.click(await screen.findByRole("button", { name: "Set up a mailbox" }));
-  await screen.findByRole("dialog", { name: "Mailbox" });
-  await user.keyboard("{Escape}");
-  expect(screen.queryByRole("button", { name: "Set up a mailbox" })).toBeNull();
-  expect(argsOf(mock, "mailbox.add")).toEqual([]);
-  screen.getByRole("button", { name: "Mailbox Off" });
 });
 
 it("reminds of keys without a backup, and leads to its form", async () => {

@@ -75,6 +75,7 @@ const dialogsOf = ({ ken, post, peer }: Facts): Overlay[] => [
       "export",
       "invite",
       "changes",
+      "words",
       "new-key",
       "mailbox",
       "timer",

@@ -1,74 +1,12 @@
 // People who are never online together, with a real Nostr relay on the loopback as their mailbox.
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { mkdtempSync, rmSync, statSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { statSync } from "node:fs";
 import { join } from "node:path";
-import type { Page } from "@playwright/test";
 import { DEADLINE_MS } from "../../src/testing/deadline";
-import {
-  end,
-  expect,
-  freePort,
-  isListening,
-  type KukuriNode,
-  type Nodes,
-  OFTEN,
-  test as base,
-} from "./nodes";
+import { button, family, open, test, topic, viewAt } from "./mailbox";
+import { expect, OFTEN } from "./nodes";
 import { postTexts, write } from "./page";
 
-/** A Python with the packages of the relay. `cargo xtask ci web` installs one. */
-const PYTHON = process.env["NOSTR_RELAY_PYTHON"] ?? "";
-const SCRIPT = join(import.meta.dirname, "../../../tools/harness/mailbox_relay.py");
 const PHOTO = join(import.meta.dirname, "../../../docs/images/entries-en.png");
-
-const topic = "family";
-
-/** With the fixture `server`: the URL of a relay. */
-const test = base.extend<{ server: string }>({
-  server: async ({}, provide) => {
-    if (!PYTHON) throw new Error("Set NOSTR_RELAY_PYTHON to a Python that runs mailbox_relay.py.");
-    const port = await freePort();
-    const folder = mkdtempSync(join(tmpdir(), "kukuri-mailbox-"));
-    const args = [SCRIPT, "nostr-sdk", String(port), folder, "--until-eof"];
-    const relay = spawn(PYTHON, args, { stdio: ["pipe", "ignore", "inherit"] });
-    await once(relay, "spawn");
-    await expect.poll(() => isListening(port), OFTEN).toBe(true);
-    await provide(`ws://127.0.0.1:${port}`);
-    await end(relay, "SIGKILL");
-    rmSync(folder, { recursive: true, force: true });
-  },
-});
-
-const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
-
-const viewAt = async (node: KukuriNode) =>
-  (await node.request("topic.list", {})).find((one) => one.name === topic);
-
-/** Nodes with these settings know no server but this one. */
-const settingsFor = (server: string) => ({
-  // The mode `lan` dials no relay.
-  "network.mode": "serverless",
-  "discovery.dht.enabled": "false",
-  "mailbox.suggested": server,
-  "mailbox.allow": server,
-});
-
-/** Mika and Ken in a private topic. */
-async function family(nodes: Nodes, server: string): Promise<[KukuriNode, KukuriNode]> {
-  const [mika, ken] = await nodes.pair(settingsFor(server));
-  await mika.request("topic.create", { name: topic });
-  const { ticket } = await mika.request("topic.invite", { topic, once: true });
-  await ken.request("topic.accept", { ticket });
-  await expect.poll(() => viewAt(ken), OFTEN).toMatchObject({ standing: "in" });
-  return [mika, ken];
-}
-
-async function open(node: KukuriNode, page: Page): Promise<void> {
-  await node.signIn(page);
-  await page.locator(".list-scroll .row", { hasText: topic }).click();
-}
 
 test("a post waits in the mailbox while nobody is online", async ({
   page,
@@ -90,6 +28,7 @@ test("a post waits in the mailbox while nobody is online", async ({
   await open(ken, kens);
   const question = kens.getByRole("region", { name: "Mailbox" });
   await expect(question).toContainText(`${host} would see your IP address`);
+  await expect(kens.locator(".list-scroll")).toContainText("Mailbox suggested");
   await button(kens, "Use it").click();
   await expect(question).toBeHidden();
   await expect(dialog).not.toContainText("not using this mailbox");
@@ -186,74 +125,4 @@ test("the terminal saves a small copy, and says at Ctrl-C what waits @long", asy
   await mika.request("post", { topic, text: "good night" });
   await mika.stop();
   expect(mika.log).toContain("not yet in the mailbox: 2 messages");
-});
-
-test("the page leads from the first start to a family with a mailbox and a backup @long", async ({
-  browser,
-  nodes,
-  server,
-}) => {
-  const press = (page: Page, name: string) => button(page, name).first().press("Enter");
-  const keep = (page: Page, name: string) =>
-    page.screenshot({ path: test.info().outputPath(`${name}.png`) });
-  const begin = async (name: string, purpose: RegExp) => {
-    const node = await nodes.start({ settings: settingsFor(server) });
-    const page = await browser.newPage();
-    await node.signIn(page);
-    await page.locator("#first-name").fill(name);
-    await page.getByRole("radio", { name: purpose }).press("Space");
-    await keep(page, "first-start");
-    await press(page, "Open kukuri");
-    return { node, page };
-  };
-  const { node, page: mika } = await begin("Mika", /Start a private topic/);
-  await mika.locator("#join-name").fill(topic);
-  await mika.keyboard.press("Enter");
-
-  const guests = [];
-  for (const name of ["Ken", "Oma"]) {
-    await press(mika, "Invite");
-    await press(mika, "Make the invite");
-    await mika.locator(".invite-made .details > .link").press("Enter");
-    const ticket = await mika.locator("#invite-text").inputValue();
-    await mika.keyboard.press("Escape");
-    const guest = await begin(name, /Join with an invite/);
-    await guest.page.locator("#join-invite").fill(ticket);
-    await guest.page.keyboard.press("Enter");
-    // They phone later.
-    await press(mika, "Invite");
-    const words = await mika.locator(".safety-words").innerText();
-    await expect(guest.page.locator(".safety-words")).toHaveText(words, { useInnerText: true });
-    await keep(mika, "invite");
-    await guest.page.getByRole("checkbox").press("Space");
-    await guest.page.locator(".dialog-foot .button-main").press("Enter");
-    await expect(mika.getByRole("dialog")).toContainText("Used by");
-    await press(mika, "Done");
-    guests.push(guest);
-  }
-
-  await expect(mika.locator(".reminders")).toContainText("kukuri backup --auto");
-  await keep(mika, "offers");
-  await press(mika, "Set up a mailbox");
-  await press(mika, "Switch on");
-  await expect(mika.getByRole("dialog")).toContainText("not using this mailbox");
-  await keep(mika, "mailbox");
-  for (const guest of guests) {
-    await expect(guest.page.locator(".list-scroll")).toContainText("Mailbox suggested");
-    await keep(guest.page, "proposal");
-    await press(guest.page, "Use it");
-  }
-  await expect(mika.getByRole("dialog")).not.toContainText("not using this mailbox");
-  await mika.keyboard.press("Escape");
-
-  const passphrase = node.settings["keyring.passphrase_file"] ?? "";
-  await node.json("backup", "--auto", node.folder, "--passphrase-file", passphrase);
-  await expect(mika.locator(".reminders")).not.toContainText("backup");
-
-  for (const guest of guests) await guest.node.stop();
-  await write(mika, "good night");
-  await mika.keyboard.press("Alt+3");
-  await expect(mika.locator(".connection")).toContainText("waits in the mailbox");
-  await expect(mika.locator(".connection h2")).toHaveText("Nobody else is online");
-  await keep(mika, "connection");
 });

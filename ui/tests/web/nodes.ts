@@ -157,6 +157,8 @@ export class KukuriNode {
       "network.bind": `127.0.0.1:${port}`,
       "network.port_mapping": "false",
       "discovery.mdns.enabled": "false",
+      // By default a new private topic would try public servers.
+      "mailbox.suggested": "",
       "keyring.store": "file",
       "keyring.passphrase_file": passphrase,
       "web.listen": `127.0.0.1:${port}`,

@@ -58,9 +58,9 @@ test("a family begins with a private topic and a QR code", async ({ page, browse
     );
     expect(words).toHaveLength(5);
     await expect(oba.locator(".safety-words span")).toHaveText(words);
-    await oba.getByRole("checkbox").tap();
     await oba.locator(".dialog-foot .button-main").tap();
     await expect(oba.locator("[data-composer]")).toBeVisible();
+    await expect(mika.getByRole("dialog")).toContainText("Used by");
     expect(await topicsOf(obasNode)).toEqual(["private"]);
   });
 

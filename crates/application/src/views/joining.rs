@@ -11,6 +11,8 @@ use super::AuthorView;
 pub struct JoiningView {
     /// Who invites, as the invite claims.
     pub inviter: AuthorView,
+    /// The invite's five safety words, to compare by voice.
+    pub words: String,
     /// Whether the invite is *kept*: only the device that made it can let this one in.
     pub is_kept: bool,
     /// Whether the request waits in the mailbox, and the inviter uses that too. The node may then stop.

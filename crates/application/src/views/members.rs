@@ -259,8 +259,8 @@ pub struct InviteView {
     pub to: Option<AuthorView>,
     /// The inviter's label for it, such as "for Oma". Only their own devices know it.
     pub label: Option<String>,
-    /// The safety words, while it is open. Only the device that made the ticket knows them, and only if the ticket was
-    /// made to be passed on by hand.
+    /// The safety words, while it is open and after somebody has joined by it. The device that made a ticket to be
+    /// passed on by hand has them, and so have the people who have joined by it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub words: Option<String>,

@@ -141,6 +141,7 @@ async fn three_people_who_never_run_together_read_each_other() {
     };
     let waiting = visit(&world, &mut oma, join).await;
     assert!(waiting.is_in_mailbox && !waiting.is_no_longer_valid);
+    assert_eq!(waiting.words, for_oma.words);
     pass_days(1).await;
 
     let told = visit(&world, &mut aya, news).await;
@@ -167,6 +168,17 @@ async fn three_people_who_never_run_together_read_each_other() {
         visit(&world, &mut aya, news).await,
         InviteNewsView::default()
     );
+
+    // The two can still compare the words when the invite's time is over. Ken is not shown them.
+    pass_days(14).await;
+    let has_words = async |it: &Person| {
+        let invites = it.client().list_invites(home(), true).await;
+        let mut invites = invites.expect("listed").into_iter();
+        invites.any(|it| it.words.as_ref() == Some(&for_oma.words))
+    };
+    for (person, is_shown) in [(&mut aya, true), (&mut oma, true), (&mut ken, false)] {
+        assert_eq!(visit(&world, person, &has_words).await, is_shown);
+    }
 }
 
 #[tokio::test(start_paused = true)]

@@ -233,6 +233,11 @@ impl Entering {
         Some(self.waiting()?.ticket.as_ref()?.inviter)
     }
 
+    /// The key of the awaited invite.
+    pub(super) fn invite_key(&self) -> Option<InviteKey> {
+        Some(self.waiting()?.invite)
+    }
+
     /// The device that admits by the awaited invite, if that is kept.
     pub(super) fn maker(&self) -> Option<DeviceId> {
         self.waiting()?.ticket.as_ref()?.maker

@@ -452,6 +452,7 @@ fn topic(state: Option<ConnectionState>) -> TopicView {
         joining: (!is_known).then(|| {
             Box::new(kukuri_application::views::JoiningView {
                 inviter: author(None),
+                words: "one two".to_owned(),
                 is_kept: true,
                 is_in_mailbox: true,
                 is_no_longer_valid: false,

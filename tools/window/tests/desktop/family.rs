@@ -129,7 +129,7 @@ async fn bring_in(host: &Window, guest: &Window, words: [&str; 2]) -> anyhow::Re
     }
     guest.find("#join-invite").await?.send_keys(&ticket).await?;
     press(guest, ".dialog-foot .button-main").await?;
-    press(guest, ".claims-tick input").await?;
+    guest.find(".safety-words").await?;
     press(guest, ".dialog-foot .button-main").await?;
     guest.find(&format!("h1 bdi[title='{FAMILY}']")).await?;
     host.wait_for_text("Used by").await?;

@@ -84,7 +84,9 @@ async fn desktop_topics_of_one_name_stay_apart() -> anyhow::Result<()> {
         &format!("Come: <{}>.", ticket.trim()),
     )
     .await?;
-    window.click("Join without checking").await?;
+    window.find(".safety-words").await?;
+    let join = window.find(".dialog-foot .button-main").await?;
+    join.click().await?;
     window.wait_for_text("You already have a topic").await?;
     let field = window.find("#rename-name").await?;
     field.clear().await?;

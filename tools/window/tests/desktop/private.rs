@@ -73,6 +73,8 @@ async fn desktop_a_private_topic_in_three_windows() -> anyhow::Result<()> {
         .wait_for_text("Invite somebody to get started.")
         .await?;
     keep(&at_mika, "private-empty-en.png").await?;
+    at_mika.wait_for_text("Start when you log in").await?;
+    at_mika.click("No, thanks").await?;
     press(&at_mika, ".empty .button-main").await?;
     at_mika.click("Make the invite").await?;
     press(&at_mika, ".invite-made .details > .link").await?;
@@ -106,7 +108,6 @@ async fn desktop_a_private_topic_in_three_windows() -> anyhow::Result<()> {
     let with_readings = text_of(&at_ken, ".safety-words").await?;
     ensure!(with_readings.replace(|c: char| !c.is_ascii(), "") == words);
     keep(&at_ken, "private-check-ja.png").await?;
-    press(&at_ken, ".claims-tick input").await?;
     press(&at_ken, ".dialog-foot .button-main").await?;
     at_ken.wait_for_text("非公開：メンバー 2 人と").await?;
     at_mika.wait_for_text("Used by").await?;
@@ -141,7 +142,8 @@ async fn desktop_a_private_topic_in_three_windows() -> anyhow::Result<()> {
         .send_keys(&str::from_utf8(&second.stdout)?.trim().to_uppercase())
         .await?;
     press(&at_aoi, ".dialog-foot .button-main").await?;
-    at_aoi.click("Join without checking").await?;
+    at_aoi.find(".safety-words").await?;
+    press(&at_aoi, ".dialog-foot .button-main").await?;
     at_aoi
         .find_by_path("//article[contains(., 'welcome home')]")
         .await?;

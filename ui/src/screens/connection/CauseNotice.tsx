@@ -4,7 +4,7 @@ import { Notice } from "../../components/Notice";
 import { useLanguage, useText } from "../../i18n";
 import { diagnosisOf } from "../../i18n/findings";
 import { sentence } from "../../i18n/sentence";
-import type { ExplainView } from "../../ipc/bindings";
+import type { Cause, ExplainView } from "../../ipc/bindings";
 import { OLD_MS, useConnection } from "../../stores/topics/connection";
 import { useMembers } from "../../stores/people/members";
 import * as ipc from "../../ipc";
@@ -12,9 +12,12 @@ import { useRead } from "../../components/useRead";
 
 export function CauseNotice({
   explain,
+  except,
   children = null,
 }: {
   explain: ExplainView;
+  /** A cause that the screen explains by itself. */
+  except?: Cause;
   children?: ReactNode;
 }) {
   const t = useText();
@@ -28,8 +31,8 @@ export function CauseNotice({
   const behind = useRead(isLooking ? null : ipc.checkCause, [shown], options).value;
   const found = behind !== null && behind.cause !== null ? behind : explain;
   const diagnosis = diagnosisOf(found, language);
-  if (diagnosis === null) return null;
   const cause = found.diagnosis?.cause;
+  if (diagnosis === null || (except !== undefined && cause === except)) return null;
   const isAlone = cause === "nobody_else";
   const remedy =
     isAlone && explain.topic.visibility === "private" ? t.private.byInviteOnly : diagnosis.remedy;

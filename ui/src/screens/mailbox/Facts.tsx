@@ -2,21 +2,50 @@
 import { Eye, FlaskConical, Lock, Mailbox, Users } from "lucide-react";
 import { Fact } from "../../components/Fact";
 import { Told } from "../../components/Told";
+import { hostOf } from "../../domain/mailbox";
 import { useText } from "../../i18n";
 import type { MailboxProposal } from "../../ipc/bindings";
 import { useOwn } from "../../stores/app/app";
 import { proposalLines } from "./sentences";
 
-export function Facts({ isTalk }: { isTalk: boolean }) {
+type FactsProps = {
+  isTalk?: boolean;
+  /** Only who sees what. */
+  isBrief?: boolean;
+};
+
+export function Facts({ isTalk = false, isBrief = false }: FactsProps) {
   const p = useText().mailbox.facts;
   return (
     <ul className="facts-list">
-      <Fact icon={Mailbox}>{p.waits}</Fact>
+      {isBrief ? null : <Fact icon={Mailbox}>{p.waits}</Fact>}
       <Fact icon={Lock}>{p.encrypted}</Fact>
       <Fact icon={Eye}>{p.seen}</Fact>
-      {isTalk ? null : <Fact icon={Users}>{p.members}</Fact>}
+      {isTalk || isBrief ? null : <Fact icon={Users}>{p.members}</Fact>}
       <Fact icon={FlaskConical}>{p.untried}</Fact>
     </ul>
+  );
+}
+
+export function Hosts({ urls }: { urls: readonly string[] }) {
+  return (
+    <ul className="mailbox-suggested">
+      {urls.map((url) => (
+        <li key={url} className="mailbox-host">
+          {hostOf(url)}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** In a question that has said what a mailbox does: the servers that a yes accepts, and who sees what. */
+export function WhoSees({ urls }: { urls: readonly string[] }) {
+  return (
+    <>
+      <Hosts urls={urls} />
+      <Facts isBrief />
+    </>
   );
 }
 

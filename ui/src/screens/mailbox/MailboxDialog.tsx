@@ -8,14 +8,14 @@ import { StatusIcon } from "../../components/signs/StatusIcon";
 import { Told } from "../../components/Told";
 import { useAsking } from "../../components/useAsking";
 import { useRead } from "../../components/useRead";
-import { hostOf, isOn, pauseOf } from "../../domain/mailbox";
+import { isOn, pauseOf } from "../../domain/mailbox";
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { MailboxView, TopicView, UnfitRelay } from "../../ipc/bindings";
 import { useToasts } from "../../stores/app/toasts";
 import { addServers, answerProposal, dropServers } from "../../stores/private/mailbox";
-import { Facts, ProposalLines } from "./Facts";
+import { Facts, Hosts, ProposalLines } from "./Facts";
 import { warningsOf } from "./sentences";
 import { OwnServer, Servers, Unfit } from "./Servers";
 
@@ -152,13 +152,7 @@ function Suggested({ urls, isTalk }: { urls: readonly string[]; isTalk: boolean 
   return (
     <>
       <p>{isTalk ? p.inheritsOrTries : p.tries}</p>
-      <ul className="mailbox-suggested">
-        {urls.map((url) => (
-          <li key={url} className="mailbox-host">
-            {hostOf(url)}
-          </li>
-        ))}
-      </ul>
+      <Hosts urls={urls} />
     </>
   );
 }

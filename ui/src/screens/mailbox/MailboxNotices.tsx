@@ -11,13 +11,18 @@ import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { MailboxProposal, TopicView } from "../../ipc/bindings";
 import { answerProposal, dismissWarnings, replaceServers } from "../../stores/private/mailbox";
-import { Facts, ProposalLines } from "./Facts";
-import { FirstOffer } from "./Offer";
+import { Facts, ProposalLines, WhoSees } from "./Facts";
+import { Offer } from "./Offer";
 import { lossesOf, warningsOf } from "./sentences";
 
 type NoticesProps = { topic: TopicView; onAnswered: () => void };
 
-export function MailboxNotices({ topic, onAnswered }: NoticesProps) {
+type MailboxNoticesProps = NoticesProps & {
+  /** Since when a post of the user has reached nobody; null if there is none. */
+  waitingSince: number | null;
+};
+
+export function MailboxNotices({ topic, waitingSince, onAnswered }: MailboxNoticesProps) {
   const t = useText();
   const proposal = topic.mailbox?.proposal ?? null;
   const hasFailing = topic.mailbox?.relays.some((relay) => relay.is_replaceable === true) === true;
@@ -33,7 +38,7 @@ export function MailboxNotices({ topic, onAnswered }: NoticesProps) {
       <Losses topic={topic} onAnswered={onAnswered} />
       {hasFailing ? <Replacement topic={topic} onAnswered={onAnswered} /> : null}
       {proposal === null ? (
-        <FirstOffer topic={topic} onAnswered={onAnswered} />
+        <Offer topic={topic} waitingSince={waitingSince} onAnswered={onAnswered} />
       ) : (
         <Proposal topic={topic} proposal={proposal} onAnswered={onAnswered} />
       )}
@@ -96,22 +101,34 @@ function Replacement({ topic, onAnswered }: NoticesProps) {
   );
 }
 
-function Proposal({ topic, proposal, onAnswered }: NoticesProps & { proposal: MailboxProposal }) {
+type ProposalProps = { topic: TopicView; proposal: MailboxProposal; onAnswered?: () => void };
+
+export function Proposal({ topic, proposal, onAnswered }: ProposalProps) {
   const t = useText();
   const p = t.mailbox;
   const { isBusy, error, ask } = useAsking();
   const answer = (isAccepted: boolean) =>
     ask(async () => {
       await answerProposal(topic.id, proposal, isAccepted);
-      onAnswered();
+      onAnswered?.();
     });
   return (
     <section className="timeline-notice mailbox-proposal" aria-label={p.title}>
       <Notice kind="info">
-        <ProposalLines proposal={proposal} />
-        <Details label={t.more}>
-          <Facts isTalk={topic.talk !== undefined} />
-        </Details>
+        {/* A newcomer does not know the members' names yet. */}
+        {topic.standing === "waiting" ? (
+          <>
+            <p>{p.question.ofInvite}</p>
+            <WhoSees urls={proposal.relays} />
+          </>
+        ) : (
+          <>
+            <ProposalLines proposal={proposal} />
+            <Details label={t.more}>
+              <Facts isTalk={topic.talk !== undefined} />
+            </Details>
+          </>
+        )}
         <div className="notice-actions">
           <Button size="small" look="main" aria-busy={isBusy} onClick={() => void answer(true)}>
             {p.proposal.accept}

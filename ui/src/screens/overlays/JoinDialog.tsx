@@ -8,6 +8,7 @@ import { focusAfterPress, isComposing } from "../../components/focus";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { onPastedSecret } from "../../components/onPastedSecret";
 import { SecretNotice } from "../../components/SecretNotice";
+import { useRead } from "../../components/useRead";
 import { textOfFile } from "../../domain/file-text";
 import { isTopicLink } from "../../domain/link";
 import { isolated, titleOf } from "../../domain/names";
@@ -15,10 +16,12 @@ import { useText, type Text } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { FoundSecret } from "../../ipc/bindings";
 import { isTouch } from "../../stores/app/device";
+import { dropServers, startTrial, storeFirstAnswer } from "../../stores/private/mailbox";
 import { findByTitle, normalized, openAdded } from "../../stores/topics/joining";
 import { readTopicLink } from "../../stores/topics/topic-links";
 import { useTopics } from "../../stores/topics/topics";
 import { useView, type Adding, type Overlay } from "../../stores/app/view";
+import { MailboxQuestion } from "../mailbox/Question";
 import { readCode } from "../private/readCode";
 import { canScan, Scanner } from "../private/Scanner";
 
@@ -40,6 +43,10 @@ export function JoinDialog({ opened, onClose }: JoinProps) {
   const [own, setOwn] = useState(() => (kind === "public" ? findByTitle(name) : null));
   const [why, setWhy] = useState<string | null>(null);
   const [isBusy, setBusy] = useState(false);
+  const [wantsMailbox, setWantsMailbox] = useState(true);
+  // If they cannot be read, nothing is asked and no server is contacted.
+  const suggested = useRead(kind === "private" ? ipc.suggestedRelays : null, []).value ?? [];
+  const asksMailbox = kind === "private" && suggested.length > 0;
   const isByInvite = kind === "invite";
   const isUnclear = kind === "public" && (error?.code === "refused" || error?.code === "ambiguous");
   useEffect(
@@ -71,8 +78,11 @@ export function JoinDialog({ opened, onClose }: JoinProps) {
     const added =
       kind === "private" ? await create(wanted) : (titled ?? (await join(wanted, isPublic)));
     if ("code" in added) setError(added);
-    else if (kind === "private") openAdded(added, wanted);
-    else if (added.visibility === "private") setOwn(added);
+    else if (kind === "private") {
+      if (asksMailbox && wantsMailbox) startTrial(added.id);
+      else if (asksMailbox) await storeFirstAnswer(dropServers(added.id, []));
+      openAdded(added, wanted);
+    } else if (added.visibility === "private") setOwn(added);
     else useView.getState().openTopic(added.id);
   };
   const attempt = async (act: () => Promise<void>) => {
@@ -169,6 +179,15 @@ export function JoinDialog({ opened, onClose }: JoinProps) {
           <p id="join-help" className="help">
             {kind === "private" ? p.privateHelp : `${t.joinHelp} ${t.publicMeans}`}
           </p>
+          {asksMailbox ? (
+            <MailboxQuestion
+              urls={suggested}
+              intro={t.mailbox.tries}
+              isOn={wantsMailbox}
+              onChange={setWantsMailbox}
+              otherwise={t.mailbox.question.otherwise}
+            />
+          ) : null}
           {kind === "private" ? null : (
             <div className="join-invite join-scan">
               <Scan onText={(text) => void submit(false, text)} />

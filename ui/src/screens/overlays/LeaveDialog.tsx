@@ -6,7 +6,7 @@ import { ErrorNotice, Notice } from "../../components/Notice";
 import { OnComputer } from "../../components/OnComputer";
 import { Tick } from "../../components/Tick";
 import { useRead } from "../../components/useRead";
-import { isMember } from "../../domain/groups";
+import { groupOf, isMember } from "../../domain/groups";
 import { isolated, nameOf, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
@@ -24,6 +24,7 @@ export function LeaveDialog({ topic, onClose }: { topic: TopicView; onClose: () 
   const p = t.private.leave;
   const { id } = topic;
   const isPrivate = topic.visibility === "private";
+  const isInvite = groupOf(topic) === "invites" && topic.talk === undefined;
   const { value: preview, error: unread } = useRead(isPrivate ? ipc.leavePreview : null, [id]);
   const [notLeft, setNotLeft] = useState<AppError | null>(null);
   const error = notLeft ?? unread;
@@ -55,7 +56,13 @@ export function LeaveDialog({ topic, onClose }: { topic: TopicView; onClose: () 
       }
     >
       <p className="dialog-text">
-        {!isPrivate ? t.leaveText : isMember(topic) ? p.text : p.onlyHere}
+        {!isPrivate
+          ? t.leaveText
+          : isMember(topic)
+            ? p.text
+            : isInvite
+              ? t.joiningByInvite.wait.discards
+              : p.onlyHere}
       </p>
       {isPrivate ? null : ipc.can("topic.erase") ? (
         <Tick isOn={erases} onChange={setErases}>

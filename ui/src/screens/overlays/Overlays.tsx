@@ -13,6 +13,7 @@ import { TimerDialog } from "../timer/TimerDialog";
 import { PersonCard } from "../person/PersonCard";
 import { ChangesDialog } from "../private/ChangesDialog";
 import { CheckInvite } from "../private/CheckInvite";
+import { WordsDialog } from "../private/WordsDialog";
 import { ConfirmKeyDialog } from "../private/ConfirmKey";
 import { EraseDialog } from "../private/EraseDialog";
 import { FirstMessageDialog } from "../private/FirstMessageDialog";
@@ -82,6 +83,8 @@ export function Overlays() {
       return <CheckInvite ticket={overlay.ticket} claims={overlay.claims} onClose={close} />;
     case "changes":
       return <ChangesDialog topic={overlay.topic} onClose={close} />;
+    case "words":
+      return <WordsDialog topic={overlay.topic} onClose={close} />;
     case "new-key":
       return <NewKeyDialog topic={overlay.topic} onClose={close} />;
     case "return":

@@ -6,6 +6,7 @@ import {
   Images,
   Mailbox,
   ScrollText,
+  ShieldCheck,
   TableProperties,
   Timer,
   UserRound,
@@ -21,6 +22,7 @@ import { showPerson } from "../../stores/posts/actions";
 import { useHasEntries } from "../../components/useHasEntries";
 import { useIsPhone } from "../../stores/app/device";
 import { useSettings } from "../../stores/app/settings";
+import { invitesToCompare, useRosterOf } from "../../stores/private/roster";
 import { useView } from "../../stores/app/view";
 
 export function PanelLinks({ topic, onGallery }: { topic: TopicView; onGallery: () => void }) {
@@ -30,6 +32,7 @@ export function PanelLinks({ topic, onGallery }: { topic: TopicView; onGallery: 
   const isGroup = topic.visibility === "private" && talk === undefined;
   // A phone has no menu in its header.
   const showsTimer = useIsPhone() && canHaveTimer(topic);
+  const hasWords = invitesToCompare(useRosterOf(id)).length > 0;
   const hasMoved = topic.replaces?.state === "moved";
   return (
     <footer className="panel-links">
@@ -75,6 +78,16 @@ export function PanelLinks({ topic, onGallery }: { topic: TopicView; onGallery: 
           label={t.private.whatChanged}
           onOpen={() => {
             setOverlay({ kind: "changes", topic: id });
+          }}
+        />
+      ) : null}
+      {isGroup && hasWords ? (
+        <Link
+          name="words"
+          icon={ShieldCheck}
+          label={t.private.invite.words}
+          onOpen={() => {
+            setOverlay({ kind: "words", topic: id });
           }}
         />
       ) : null}

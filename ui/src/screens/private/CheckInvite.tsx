@@ -1,5 +1,6 @@
-// An invite before it is used: what it claims, and the words to compare. Nothing is
-// sent before the button is pressed. If the inviter has recreated a topic, the same words answer for the move.
+// An invite before it is used: what it claims, its mailbox, and the words to compare. Nothing is sent before the
+// button is pressed. If the inviter has recreated a topic, the same words answer for the move, and only then is the
+// user asked whether they have compared them.
 import { useState } from "react";
 import { History, Lock, Laptop, Phone } from "lucide-react";
 import { Button } from "../../components/Button";
@@ -17,8 +18,10 @@ import { meaningOf } from "../../i18n/errors";
 import * as ipc from "../../ipc";
 import type { TicketPreview, TopicId } from "../../ipc/bindings";
 import { agreeToMove } from "../../stores/private/moves";
+import { answerProposal, dropServers, storeFirstAnswer } from "../../stores/private/mailbox";
 import { openAdded } from "../../stores/topics/joining";
 import { useTopicName, useTopics } from "../../stores/topics/topics";
+import { MailboxQuestion } from "../mailbox/Question";
 import { SafetyWords } from "./SafetyWords";
 
 type CheckProps = { ticket: string; claims: TicketPreview; onClose: () => void };
@@ -54,22 +57,31 @@ function Question({ ticket, claims, old, onClose }: CheckProps & { old: TopicId 
   const p = t.private.check;
   const language = useLanguage();
   const [isCompared, setCompared] = useState(false);
+  const [wantsMailbox, setWantsMailbox] = useState(true);
   const { isBusy, error, ask } = useAsking({ keepsError: true });
-  const { inviter, topic } = claims;
+  const { inviter, topic, relays = [] } = claims;
+  const { preview } = t.joiningByInvite;
   const title = cleanName(claims.title ?? "") || (claims.spelling ?? topic);
   const name = inviter.name ?? inviterInMessage(ticket);
   const by = name === null ? null : isolated(nameOf({ ...inviter, name }));
   const oldName = isolated(useTopicName(old));
   const owner = isolated(nameOf(inviter));
-  const checkedVerb = old === null ? p.join(isolated(title)) : t.moves.joinAndMove;
+  const moveVerb = isCompared ? t.moves.joinAndMove : p.joinUnchecked;
+  const verb = old === null ? p.join(isolated(title)) : moveVerb;
+  const isCut = claims.is_cut === true;
   const now = Date.now();
   const endsAt = claims.expires_at === null ? null : Date.parse(claims.expires_at);
   const end = endsAt === null ? null : moment(endsAt, now, language);
   const isExpired = endsAt !== null && endsAt <= now;
   const join = async () => {
     const { accept, topics } = useTopics.getState();
-    const joined = await accept(ticket, inviter);
+    const joined = await accept(ticket, { ...inviter, name });
     if ("code" in joined) return joined;
+    if (relays.length > 0) {
+      await storeFirstAnswer(
+        wantsMailbox ? answerProposal(joined.id, { relays }, true) : dropServers(joined.id, []),
+      );
+    }
     const moves = old !== null && isCompared;
     if (moves) await agreeToMove(joined.id, old);
     onClose();
@@ -86,11 +98,11 @@ function Question({ ticket, claims, old, onClose }: CheckProps & { old: TopicId 
           <Button onClick={onClose}>{p.discard}</Button>
           {isExpired ? null : (
             <Button
-              look={isCompared ? "main" : "plain"}
+              look={(old === null && !isCut) || isCompared ? "main" : "plain"}
               aria-busy={isBusy}
               onClick={() => void ask(join)}
             >
-              {isBusy ? t.joining : isCompared ? checkedVerb : p.joinUnchecked}
+              {isBusy ? t.joining : verb}
             </Button>
           )}
         </>
@@ -108,6 +120,8 @@ function Question({ ticket, claims, old, onClose }: CheckProps & { old: TopicId 
           {by === null ? <p className="key">{shortNpub(inviter.npub)}</p> : null}
         </div>
       </div>
+      {isExpired && end !== null ? <Notice kind="warn">{p.expired(by, end)}</Notice> : null}
+      {isCut && !isExpired ? <Notice kind="warn">{preview.isCut}</Notice> : null}
       {old === null ? null : (
         <ul className="facts-list">
           <Fact icon={History}>{t.moves.alsoMoves(owner, oldName)}</Fact>
@@ -116,12 +130,23 @@ function Question({ ticket, claims, old, onClose }: CheckProps & { old: TopicId 
         </ul>
       )}
       <SafetyWords words={claims.words} />
-      <Tick isOn={isCompared} onChange={setCompared} hasFirstFocus>
-        {old === null ? t.start.accept.same(by) : t.moves.heardWords(owner)}
-      </Tick>
-      <p className="help dialog-remark">{t.start.accept.why}</p>
+      {old === null ? null : (
+        <Tick isOn={isCompared} onChange={setCompared} hasFirstFocus>
+          {t.moves.heardWords(owner)}
+        </Tick>
+      )}
+      {old === null ? <p className="help">{preview.compare(by)}</p> : null}
+      <p className={old === null ? "help" : "help dialog-remark"}>{t.start.accept.why}</p>
       <p className="help">{t.start.accept.seen}</p>
-      {isExpired && end !== null ? <Notice kind="warn">{p.expired(by, end)}</Notice> : null}
+      {relays.length === 0 || isExpired ? null : (
+        <MailboxQuestion
+          urls={relays}
+          intro={t.mailbox.question.uses}
+          isOn={wantsMailbox}
+          onChange={setWantsMailbox}
+          otherwise={claims.is_kept === true ? preview.mustMeet(by) : t.mailbox.question.otherwise}
+        />
+      )}
       {error === null ? null : (
         <ErrorNotice error={error} title={p.notJoined(meaningOf(error, language))} />
       )}

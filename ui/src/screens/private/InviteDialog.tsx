@@ -1,5 +1,5 @@
 // The one screen for inviting: the people whom the user knows, an invite to hand over, and all other invites.
-// Nothing is made before the button is pressed, because all members see each invite in the log.
+// Nothing is made before the button is pressed, because all members may see the invite in the log.
 import { useState } from "react";
 import { Button } from "../../components/Button";
 import { Details } from "../../components/Details";
@@ -12,8 +12,11 @@ import { isolated, titleOf } from "../../domain/names";
 import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
 import type { TopicView } from "../../ipc/bindings";
-import { makeInvite } from "../../stores/private/invites";
+import { useOwn } from "../../stores/app/app";
+import { isPastItsEnd, makeInvite } from "../../stores/private/invites";
+import { awaitTrial } from "../../stores/private/mailbox";
 import { useRoster, useRosterOf } from "../../stores/private/roster";
+import { BeforeInvite } from "../mailbox/BeforeInvite";
 import { InviteKnown } from "./InviteKnown";
 import { InviteList } from "./InviteList";
 import { LockedTitle } from "./LockedTitle";
@@ -25,7 +28,7 @@ const SPANS = { hour: HOUR_MS, day: 24 * HOUR_MS, week: 7 * 24 * HOUR_MS } as co
 
 type Choice = { isOnce: boolean; span: keyof typeof SPANS; label: string };
 
-const USUAL: Choice = { isOnce: true, span: "day", label: "" };
+const USUAL: Choice = { isOnce: true, span: "week", label: "" };
 
 export function InviteDialog({ topic, onClose }: { topic: TopicView; onClose: () => void }) {
   const t = useText();
@@ -33,10 +36,14 @@ export function InviteDialog({ topic, onClose }: { topic: TopicView; onClose: ()
   const language = useLanguage();
   const why = useHindrance(topic);
   const invites = useRosterOf(topic.id)?.invites ?? [];
+  const own = useOwn()?.pubkey;
   const [choice, setChoice] = useState(USUAL);
   // The id of the invite on screen: at first the newest open one that this device made.
   const [shown, setShown] = useState(
-    () => invites.findLast(({ words }) => words !== undefined)?.id ?? null,
+    () =>
+      invites.findLast(
+        (one) => one.by.pubkey === own && one.words !== undefined && !isPastItsEnd(one),
+      )?.id ?? null,
   );
   const [reason, setReason] = useState<string | null>(null);
   const { isBusy, error, ask } = useAsking();
@@ -48,6 +55,8 @@ export function InviteDialog({ topic, onClose }: { topic: TopicView; onClose: ()
   const makeFor = (name: string | null) =>
     void ask(() =>
       useRoster.getState().change(topic.id, async () => {
+        // After a failure the user chooses between another trial and an invite that needs a meeting.
+        if (!(await awaitTrial(topic.id))) return;
         const label = choice.label.trim() === "" ? null : choice.label.trim();
         const isOnce = choice.isOnce || name !== null;
         const id = await makeInvite(topic.id, isOnce, SPANS[choice.span], label);
@@ -91,6 +100,7 @@ export function InviteDialog({ topic, onClose }: { topic: TopicView; onClose: ()
           <Details label={p.options}>
             <Options choice={choice} setChoice={setChoice} onEnter={make} />
           </Details>
+          <BeforeInvite topic={topic} />
         </>
       ) : null}
       {shown === null ? null : <MadeInvite topic={topic} id={shown} />}

@@ -10,6 +10,7 @@ import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AppError, InviteView } from "../../ipc/bindings";
+import { isPastItsEnd } from "../../stores/private/invites";
 import { useRoster, useRosterOf } from "../../stores/private/roster";
 import { called } from "./usePersons";
 
@@ -97,6 +98,9 @@ function OneInvite({ invite, onShow, onRevoke }: OneInviteProps) {
         <p className="person-how">
           {invite.is_closed ? [at(invite.at).date, whom].join(t.between) : whom}
         </p>
+        {invite.is_kept === true && !invite.is_closed && isPastItsEnd(invite) ? (
+          <p className="person-how">{t.joiningByInvite.invite.isLate}</p>
+        ) : null}
         {invite.words === undefined ? null : (
           <p className="person-how">{p.open.words(invite.words)}</p>
         )}

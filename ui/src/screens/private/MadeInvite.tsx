@@ -10,15 +10,16 @@ import { StatusIcon } from "../../components/signs/StatusIcon";
 import { QrCode } from "../../components/signs/QrCode";
 import { Told } from "../../components/Told";
 import { useAsking } from "../../components/useAsking";
-import { isArrival } from "../../domain/changes";
+import { isSettled } from "../../domain/mailbox";
 import { givenName } from "../../domain/names";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { TopicView } from "../../ipc/bindings";
 import { useToasts } from "../../stores/app/toasts";
-import { useTickets } from "../../stores/private/invites";
+import { isPastItsEnd, useTickets } from "../../stores/private/invites";
 import { useRoster, useRosterOf } from "../../stores/private/roster";
+import { useMailbox } from "../mailbox/useMailbox";
 import { isPending, useHeard } from "./Heard";
 import { useInviteMessage } from "./inviteMessage";
 import { SafetyWords } from "./SafetyWords";
@@ -28,7 +29,8 @@ const ICON = { size: 16, strokeWidth: 1.75, "aria-hidden": true } as const;
 
 /** One that this device made. Only the page that made it has its text. */
 export function MadeInvite({ topic, id }: { topic: TopicView; id: string }) {
-  const p = useText().private.invite;
+  const t = useText();
+  const p = t.private.invite;
   const language = useLanguage();
   const roster = useRosterOf(topic.id);
   const made = useTickets((tickets) => tickets[id]);
@@ -37,23 +39,34 @@ export function MadeInvite({ topic, id }: { topic: TopicView; id: string }) {
   );
   // They stay on screen when somebody uses the invite meanwhile.
   const [words] = useState(made?.words ?? listed?.words ?? "");
-  const { isOver, sentence } = useStanding(topic.id, id);
-  const heard = useHeard(topic.id, isOver ? null : id);
-  const { error, ask } = useAsking();
+  const [isRevoked, setRevoked] = useState(false);
   const invite = made ?? listed;
+  const isKept = invite?.is_kept === true;
+  const isOver = listed?.is_closed === true;
+  const heard = useHeard(topic.id, isOver || isKept ? null : id);
+  const { error, ask } = useAsking();
   if (invite === undefined) return null;
   const end = invite.expires_at === null ? null : Date.parse(invite.expires_at);
   const isOnlyHere = made?.has_meeting_place === false || (heard !== null && isPending(heard));
   const label = givenName(listed?.label ?? null);
-  const revoke = () => useRoster.getState().change(topic.id, () => ipc.revokeInvite(topic.id, id));
+  const isLate = isKept && isPastItsEnd(invite);
+  const canHandOver = !isOver && !isLate;
+  const guests = listed?.used_by.map((guest) => called(guest, t)) ?? [];
+  const whyOver = isRevoked ? p.revoked : p.over;
+  const sentence = guests.length > 0 ? p.usedBy(guests) : isOver ? whyOver : p.unused;
+  const revoke = () =>
+    useRoster.getState().change(topic.id, async () => {
+      await ipc.revokeInvite(topic.id, id);
+      setRevoked(true);
+    });
   return (
     <div className="invite-made">
-      {isOver ? null : made === undefined ? (
+      {!canHandOver ? null : made === undefined ? (
         <p className="dialog-text">{p.textGone}</p>
       ) : (
         <Ways topic={topic} ticket={made.ticket} />
       )}
-      {isOver ? null : <p className="help">{invite.once ? p.warning : p.warningMany}</p>}
+      {!canHandOver ? null : <p className="help">{invite.once ? p.warning : p.warningMany}</p>}
       <h3 className="setting-label dialog-remark">{p.words}</h3>
       <p className="help">{p.wordsMore}</p>
       <SafetyWords words={words} />
@@ -73,15 +86,39 @@ export function MadeInvite({ topic, id }: { topic: TopicView; id: string }) {
         )}
       </div>
       {isOver ? null : (
-        <p className="help dialog-remark">{isOnlyHere ? p.onlyNamed : p.mustBeHere}</p>
+        <p className="help dialog-remark">
+          {isLate ? (
+            t.joiningByInvite.invite.isLate
+          ) : isKept ? (
+            <WhoAdmits topic={topic} />
+          ) : isOnlyHere ? (
+            p.onlyNamed
+          ) : (
+            p.mustBeHere
+          )}
+        </p>
       )}
-      {isOver || made === undefined ? null : (
+      {!canHandOver || made === undefined ? null : (
         <Details>
           <BareInvite ticket={made.ticket} />
         </Details>
       )}
       {error === null ? null : <ErrorNotice error={error} title={p.notRevoked} />}
     </div>
+  );
+}
+
+/** Of a kept invite. The newcomer can leave her request only after this device has written to the mailbox. */
+function WhoAdmits({ topic }: { topic: TopicView }) {
+  const p = useText().joiningByInvite.invite;
+  return isSettled(useMailbox(topic)) ? (
+    p.isKept
+  ) : (
+    <>
+      {p.isKept}
+      <br />
+      {p.notInMailbox}
+    </>
   );
 }
 
@@ -142,22 +179,4 @@ async function saveInvite(ticket: string): Promise<void> {
   } catch (thrown) {
     show({ kind: "error", text: (t) => t.private.invite.notSaved, error: ipc.errorOf(thrown) });
   }
-}
-
-/** What became of the invite, as the log of the topic says. */
-function useStanding(topic: string, id: string): { isOver: boolean; sentence: string } {
-  const t = useText();
-  const p = t.private.invite;
-  const roster = useRosterOf(topic);
-  if (roster === undefined) return { isOver: false, sentence: p.unused };
-  const isOpen = roster.invites.some((invite) => invite.id === id);
-  const guests = roster.log.flatMap((entry) =>
-    isArrival(entry) && entry.invite === id ? [called(entry.by, t)] : [],
-  );
-  if (guests.length > 0) return { isOver: !isOpen, sentence: p.usedBy(guests) };
-  // The log that says of it may not be here yet.
-  const isKnown = roster.log.some((entry) => entry.id === id);
-  if (isOpen || !isKnown) return { isOver: false, sentence: p.unused };
-  const isRevoked = roster.log.some((entry) => entry.what === "withdrew" && entry.invite === id);
-  return { isOver: true, sentence: isRevoked ? p.revoked : p.over };
 }

@@ -16,11 +16,7 @@ it.each([
   [null, messageOf(privateEn), from("Aya Sato")],
   [null, messageOf(privateJa), from("Aya Sato")],
   ["Ken", messageOf(privateEn), from("Ken")],
-  [
-    null,
-    "kukuri1abc",
-    "The invite gives no name. To check who sent it, call the sender and compare the five words below. The sender’s account has this public key:",
-  ],
+  [null, "kukuri1abc", "The invite gives no name. The sender’s account has this public key:"],
 ])("has the topic's spelling, and names the sender: %#", (name, ticket, sentence) => {
   const { world } = freshMock({ hasPrivate: true });
   const claims = {

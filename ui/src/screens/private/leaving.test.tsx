@@ -193,9 +193,9 @@ describe("a change that no member has heard of", () => {
   it("is told beside a new invite", async () => {
     const { user, mock } = await open("北村家");
     await user.keyboard("{Control>}i{/Control}{Enter}");
-    await screen.findByText("Keep kukuri running until it is used.");
+    await screen.findByText(/^This device must be online when it is used/);
     mock.world.unheard.clear();
-    await dialog().findByText("A member must be online when it is used.");
+    await dialog().findByText(/^Any member who is online/);
   });
 
   it("is no finished removal", async () => {

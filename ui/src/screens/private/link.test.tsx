@@ -20,7 +20,8 @@ describe("a link to an invite", () => {
     mock.open(link);
     const shown = within(await dialog(CHECK));
     shown.getByText("boat-share");
-    expect(shown.getByRole("checkbox")).not.toBeChecked();
+    // A key that was meant for something else must press no button.
+    expect(screen.getByRole("dialog")).toHaveFocus();
     expect(mock.calls.map(({ name }) => name)).not.toContain("topic.accept");
   });
 

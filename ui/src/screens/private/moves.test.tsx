@@ -159,11 +159,11 @@ it("an invite opens with the question that stays", async () => {
   await screen.findByRole("dialog");
 });
 
-it("a notice that arrives while an invite is open changes the question, and clears its answer", async () => {
+it("a notice that arrives while an invite is open changes the question", async () => {
   const { mock, user } = await openFamily();
   answerWith(mock, { "ticket.preview": () => MOVING_CLAIMS, "topic.unconfirmed": () => [] });
   showInvite(CLAIMS);
-  await user.click(screen.getByRole("checkbox"));
+  expect(screen.queryByRole("checkbox")).toBeNull();
   change(mock, FAMILY, { replaced: REPLACED });
   const heard = await screen.findByRole("checkbox", { name: /five words by voice/ });
   expect(heard).not.toBeChecked();
@@ -193,8 +193,7 @@ it("whoever has not heard the words only joins, and is asked about the move", as
 
 it("the move keeps its own question if there are messages to forward", async () => {
   const message = { id: "a", text: "dinner at six", lacking: [KEN], is_confirmed_by_any: false };
-  const { mock, user, press } = await openNewInvite({ "topic.unconfirmed": () => [message] });
-  await user.click(await screen.findByRole("checkbox"));
+  const { mock, press } = await openNewInvite({ "topic.unconfirmed": () => [message] });
   await press(/^Join .boat-share/);
   expect(argsOf(mock, "topic.agree_to_move")).toEqual([]);
 });

@@ -171,7 +171,7 @@ describe("an invite", () => {
     expect(document.activeElement).toBe(make);
     expect(called(mock, "topic.invite")).toEqual([]);
     await user.click(dialog().getByRole("button", { name: "Options" }));
-    await user.click(dialog().getByRole("radio", { name: "7 days" }));
+    await user.click(dialog().getByRole("radio", { name: "1 day" }));
     await user.click(make);
     await screen.findByText("Not used yet");
     expect(document.activeElement?.textContent).toBe("Copy invite");
@@ -183,9 +183,9 @@ describe("an invite", () => {
     const text = await dialog().findByRole<HTMLInputElement>("textbox", { name: "Text" });
     expect(text.value).toMatch(/^kukuri1/);
     // Within a minute.
-    const inAWeek: unknown = expect.closeTo(Date.now() + 7 * 86_400_000, -5);
+    const inADay: unknown = expect.closeTo(Date.now() + 86_400_000, -5);
     expect(called(mock, "topic.invite")).toEqual([
-      { topic: NAME, once: true, expires_at: inAWeek, label: null },
+      { topic: NAME, once: true, expires_at: inADay, label: null },
     ]);
     expect(dialog().getByText(/harbour/).parentElement?.textContent).toBe(
       "harbour maple ticket seven lantern ",
@@ -236,7 +236,7 @@ describe("an invite", () => {
     await user.keyboard("{Control>}i{/Control}");
     await user.click(dialog().getByRole("button", { name: "Options" }));
     await user.type(dialog().getByRole("textbox", { name: "Label" }), " for <i>Priya</i> {Enter}");
-    await screen.findByText(/^A member must be online/);
+    await screen.findByText(/^Any member who is online/);
     expect(called(mock, "topic.invite")).toMatchObject([{ label: "for <i>Priya</i>" }]);
     enter(mock.world, NAME, PRIYA, mock.world.rosters.get(NAME)?.invites.at(-1)?.id ?? "");
     await waitFor(() => expect(dialog().queryByRole("button", { name: "Revoke" })).toBeNull());
@@ -253,7 +253,7 @@ describe("an invite", () => {
     const { user, mock } = await openHomelab();
     mock.world.isOffline = true;
     await user.keyboard("{Control>}i{/Control}{Enter}");
-    await screen.findByText("Keep kukuri running until it is used.");
+    await screen.findByText(/^This device must be online when it is used/);
   });
 
   it("is looked at before it is used", async () => {
@@ -273,13 +273,10 @@ describe("an invite", () => {
     await user.clear(dialog().getByRole("textbox"));
     await user.paste(ticket);
     await user.keyboard("{Enter}");
-    await dialog().findByText(/^If the words differ/);
+    await dialog().findByText(/If the words differ/);
     expect(called(mock, "topic.accept")).toEqual([]);
-    const unchecked = dialog().getByRole("button", { name: "Join without checking" });
-    expect(unchecked.className).not.toContain("button-main");
-    await user.keyboard(" ");
     await user.click(dialog().getByRole("button", { name: `Join ${isolated("boat-share")}` }));
-    await screen.findByText(/^You will join as soon as .*Mika.* or another member/);
+    await screen.findByText(/You join as soon as .*Mika.* or another member/);
     expect(called(mock, "topic.accept")).toEqual([{ ticket, local_name: null }]);
     expect(localStorage.getItem("kukuri.inviters")).not.toContain("kukuri1");
   });

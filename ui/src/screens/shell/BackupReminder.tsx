@@ -1,4 +1,6 @@
 // Reminds of keys that no backup has, once somebody else depends on them. Only the window can make a backup.
+// A browser shows the command for it only when asked, because a newcomer sees this in her first minute.
+import { useState } from "react";
 import { ArchiveRestore } from "lucide-react";
 import { LinkButton } from "../../components/Button";
 import { usePoll } from "../../components/usePoll";
@@ -18,6 +20,7 @@ export function BackupReminder() {
   const p = useText().devices.auto.reminder;
   const knowsSomebody = useContacts((store) => knownPeople(store.contacts).length > 0);
   const { unsaved, loadUnsaved, isPutOff, putOff } = useBackups();
+  const [isExplained, setExplained] = useState(false);
   const isHandheld = useHasSheets();
   const profile = useApp(({ state }) =>
     state.stage === "ready" ? state.status.profile : "default",
@@ -26,6 +29,7 @@ export function BackupReminder() {
   usePoll(isDue, ASK_MS, loadUnsaved);
   if (!isDue || isPutOff) return null;
   const setUp = () => {
+    if (ipc.isBrowser()) return setExplained(!isExplained);
     useView.getState().openSettings("devices");
     useBackups.getState().setChoosing(true);
   };
@@ -34,7 +38,7 @@ export function BackupReminder() {
       <ArchiveRestore size={16} strokeWidth={1.75} aria-hidden="true" />
       <div>
         <p>{p.why}</p>
-        {!ipc.isBrowser() ? null : isHandheld ? (
+        {!isExplained ? null : isHandheld ? (
           <p>{p.fromPhone}</p>
         ) : (
           <p>
@@ -44,7 +48,9 @@ export function BackupReminder() {
           </p>
         )}
         <div className="reminder-links">
-          {ipc.isBrowser() ? null : <LinkButton onClick={setUp}>{p.setUp}</LinkButton>}
+          <LinkButton aria-expanded={ipc.isBrowser() ? isExplained : undefined} onClick={setUp}>
+            {p.setUp}
+          </LinkButton>
           <LinkButton onClick={putOff}>{p.putOff}</LinkButton>
         </div>
       </div>

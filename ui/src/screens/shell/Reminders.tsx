@@ -6,6 +6,7 @@ import { urgentSteps } from "../../domain/checklist";
 import { isolated, nameOf } from "../../domain/names";
 import { sizeOf } from "../../domain/files";
 import { useText } from "../../i18n";
+import { useIsPhone } from "../../stores/app/device";
 import { useDevices } from "../../stores/devices/devices";
 import { useKeyRequests } from "../../stores/private/key-requests";
 import { useRoom } from "../../stores/files/room";
@@ -14,22 +15,28 @@ import { useUndelivered } from "../../stores/private/undelivered";
 import { useReminded, useUnheard } from "../../stores/private/unheard";
 import { useView } from "../../stores/app/view";
 import { BackupReminder } from "./BackupReminder";
+import { LoginOffer } from "./LoginOffer";
 
 /** No event tells that a member has heard. */
 const ASK_MS = 5000;
-/** A member who is connected hears at once. */
+/** A member who is connected hears at once, and a mailbox that has an admission gets the rest at once. */
 const ASK_SOON_MS = 1000;
 
 export function Reminders() {
   const t = useText();
   const view = useDevices((store) => store.view);
   const topics = useReminded();
-  const isConnected = useTopics((store) =>
-    store.topics.some(
-      ({ id, neighbours }) => neighbours > 0 && topics.some((one) => one.topic_id === id),
+  const joined = useTopics((store) => store.topics);
+  const isPhone = useIsPhone();
+  const shown = useView((store) => (isPhone ? null : store.topic));
+  const isSoon = joined.some(({ id, neighbours, invite_news }) =>
+    topics.some(
+      (one) =>
+        one.topic_id === id &&
+        (neighbours > 0 || (invite_news?.is_in_mailbox === true && one.is_in_mailbox !== true)),
     ),
   );
-  usePoll(topics.length > 0, isConnected ? ASK_SOON_MS : ASK_MS, useUnheard.getState().refresh);
+  usePoll(topics.length > 0, isSoon ? ASK_SOON_MS : ASK_MS, useUnheard.getState().refresh);
   const steps = view === null ? 0 : urgentSteps(view.checklist);
   const aboutDevices =
     view?.is_removed === true || view?.checklist.is_locked_out === true
@@ -37,9 +44,15 @@ export function Reminders() {
       : steps > 0
         ? t.devices.checklist.sign(steps)
         : null;
-  // A change in the mailbox arrives without this device.
-  const waiting = topics.filter((one) => one.is_in_mailbox !== true);
+  const admittedTo = (topic: string | null) =>
+    joined.find(({ id }) => id === topic)?.invite_news?.admitted ?? [];
+  // A change in the mailbox arrives without this device. The topic on screen tells of an admission itself.
+  const waiting = topics.filter(
+    (one) =>
+      one.is_in_mailbox !== true && !(one.topic_id === shown && admittedTo(shown).length > 0),
+  );
   const [first] = waiting;
+  const admitted = admittedTo(first?.topic_id ?? null).map((one) => isolated(nameOf(one)));
   const title = useTopicName(first?.topic_id ?? null);
   return (
     <div className="reminders" aria-live="polite">
@@ -50,12 +63,15 @@ export function Reminders() {
       )}
       {first === undefined ? null : (
         <Reminder icon={Hourglass} onClick={() => useView.getState().openTopic(first.topic_id)}>
-          {t.private.heard.sign(isolated(title || first.topic), waiting.length - 1)}
+          {admitted.length > 0 && waiting.length === 1
+            ? t.joiningByInvite.news.sign(admitted, isolated(title))
+            : t.private.heard.sign(isolated(title || first.topic), waiting.length - 1)}
         </Reminder>
       )}
       <TopicWarnings />
       <KeyReminder />
       <RoomReminder />
+      <LoginOffer />
       <BackupReminder />
     </div>
   );

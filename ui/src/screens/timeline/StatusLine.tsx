@@ -1,5 +1,5 @@
 // The reserved line above the composer: who is typing, or else why the user's post still waits.
-import { useEffect, useState } from "react";
+import { useHasPassed } from "../../components/useHasPassed";
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
@@ -19,7 +19,7 @@ type StatusLineProps = {
 export function StatusLine({ topic, waitingSince }: StatusLineProps) {
   const c = useText().conversation;
   const typists = useTyping(topic.id);
-  const isLong = useHasPassed(waitingSince === null ? null : waitingSince + EXPLAIN_AFTER_MS);
+  const isLong = useHasPassed(waitingSince, EXPLAIN_AFTER_MS);
   const names = typists.slice(0, NAMED_MAX).map((one) => isolated(nameOf(one)));
   return (
     <div className="status-line">
@@ -43,22 +43,4 @@ export function StatusLine({ topic, waitingSince }: StatusLineProps) {
       </p>
     </div>
   );
-}
-
-/** Whether a time has passed. Renders again when it does. */
-function useHasPassed(at: number | null): boolean {
-  const [passed, setPassed] = useState<number | null>(null);
-  useEffect(() => {
-    if (at === null) return;
-    const timer = setTimeout(
-      () => {
-        setPassed(at);
-      },
-      Math.min(at - Date.now(), EXPLAIN_AFTER_MS),
-    );
-    return () => {
-      clearTimeout(timer);
-    };
-  }, [at]);
-  return at !== null && (passed === at || at <= Date.now());
 }

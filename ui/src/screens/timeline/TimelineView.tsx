@@ -38,6 +38,7 @@ import { useAsOf } from "../browsers/NodeNotice";
 import { CommunityLine } from "../community/CommunityLine";
 import { MailboxNotices } from "../mailbox/MailboxNotices";
 import { Unheard } from "../private/Heard";
+import { InviteNews } from "../private/InviteNews";
 import { NotIn } from "../private/NotIn";
 import { MovedAway, Replaced } from "../private/Replaced";
 import { EarlierFirstMessages, MessageList, useMarkSeen } from "../private/FirstMessages";
@@ -240,7 +241,8 @@ export function TimelineView({ topic, own }: TimelineProps) {
     <section className={isPrivate ? "timeline conversation" : "timeline"} aria-label={t.timeline}>
       {isPrivate || topic.founder !== undefined ? <PinnedBar topic={id} /> : null}
       <OtherCopy className="timeline-notice" />
-      <Unheard topic={id} />
+      {(topic.invite_news?.admitted.length ?? 0) > 0 ? null : <Unheard topic={id} />}
+      <InviteNews topic={topic} onDismissed={keepFocus} />
       {timeline?.window.hasOlder === false ? <EarlierFirstMessages topic={topic} /> : null}
       {topic.talk === undefined ? null : <TalkNotice talk={topic.talk} />}
       {/* Over loaded posts, the notice of the absent node says enough. */}
@@ -262,7 +264,13 @@ export function TimelineView({ topic, own }: TimelineProps) {
         </div>
       ) : null}
       <Warnings topic={id} />
-      {isIn ? <MailboxNotices topic={topic} onAnswered={keepFocus} /> : null}
+      {isIn ? (
+        <MailboxNotices
+          topic={topic}
+          waitingSince={others.length > 0 ? unanswered.waitingSince : null}
+          onAnswered={keepFocus}
+        />
+      ) : null}
       {isIn ? <DatedAhead topic={topic} /> : null}
       <LateLine
         topic={topic}

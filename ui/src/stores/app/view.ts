@@ -87,7 +87,7 @@ export type Overlay =
   | { kind: "check-invite"; ticket: string; claims: TicketPreview }
   /** In a private topic: its invites, what was changed, and a new key. */
   | { kind: "invite"; topic: TopicId }
-  | { kind: "changes" | "new-key"; topic: TopicId }
+  | { kind: "changes" | "words" | "new-key"; topic: TopicId }
   | { kind: "mailbox"; topic: TopicId }
   | { kind: "timer"; topic: TopicId }
   /** A member of a private topic, who is removed or made an admin. */

@@ -110,6 +110,12 @@ export const useRoster = create<RosterStore>((set, get) => {
 export const isOrdinaryMember = (roster: Roster | undefined): boolean =>
   roster?.access === "member";
 
+/** The used invites whose safety words the user has, as their maker or as the newcomer. The newest is first. */
+export const invitesToCompare = (roster: Roster | undefined): InviteView[] =>
+  [...(roster?.invites ?? []), ...(roster?.closedInvites ?? [])]
+    .filter(({ words, used_by }) => words !== undefined && used_by.length > 0)
+    .sort((one, other) => other.at.localeCompare(one.at));
+
 /** Undefined in a public topic, and before the answer is here. */
 export const useRosterOf = (topic: string | null): Roster | undefined =>
   useRoster((store) => (topic === null ? undefined : store.rosters[topic]));

@@ -12,12 +12,15 @@ import { JOINS, MEMBERS, PEERS, standingQuery, type Followed } from "../app/quer
 
 type UnheardStore = Followed & {
   topics: readonly HeardView[];
+  /** Those in which this device has let somebody in. The user has made no change there, and is told of none. */
+  admittedIn: readonly string[];
   /** Adds a topic at once, so that the user is told even if a member hears before the next refresh. */
   watch: (view: HeardView) => void;
 };
 
 export const useUnheard = create<UnheardStore>((set, get) => ({
   topics: [],
+  admittedIn: [],
   ...standingQuery(ipc.unheard, {
     start: "later",
     on: [...PEERS, ...MEMBERS, ...JOINS],
@@ -25,15 +28,28 @@ export const useUnheard = create<UnheardStore>((set, get) => ({
       const gone = get().topics.filter(
         (old) => !topics.some((one) => one.topic_id === old.topic_id),
       );
-      set({ topics });
+      const { admittedIn } = get();
+      set({
+        topics,
+        admittedIn: topics
+          .map((one) => one.topic_id)
+          .filter((id) => admittedIn.includes(id) || hasAdmitted(id)),
+      });
       // The node cannot tell about an erased topic.
-      void Promise.allSettled(gone.map(announce));
+      void Promise.allSettled(
+        gone.filter((one) => !admittedIn.includes(one.topic_id)).map(announce),
+      );
     },
   }),
   watch: (view) => {
     set({ topics: [...get().topics.filter((one) => one.topic_id !== view.topic_id), view] });
   },
 }));
+
+const hasAdmitted = (id: string): boolean =>
+  useTopics
+    .getState()
+    .topics.some((one) => one.id === id && (one.invite_news?.admitted.length ?? 0) > 0);
 
 /** The user makes no change in a talk. The checklist tells of a device that was removed from one. */
 const isTalk = (joined: readonly TopicView[], id: string): boolean =>

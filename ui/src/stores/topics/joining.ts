@@ -2,6 +2,7 @@
 import { originalTitleOf, titleOf } from "../../domain/names";
 import type { TopicView } from "../../ipc/bindings";
 import { useTopics } from "./topics";
+import { offerStartAtLogin } from "../app/login-offer";
 import { useView, whenNoDialogIsOpen } from "../app/view";
 
 /** A typed name as Rust writes it: without `#`, in small letters. */
@@ -48,6 +49,7 @@ export async function openByName(name: string, isChosen = false): Promise<void> 
 export function openAdded(topic: TopicView, wanted: string): void {
   const { openTopic, setOverlay } = useView.getState();
   openTopic(topic.id);
+  if (topic.talk === undefined) offerStartAtLogin();
   const { topics } = useTopics.getState();
   const namesake = topics.find(
     ({ name, visibility }) => visibility === "private" && normalized(name) === normalized(wanted),

@@ -7,6 +7,7 @@
 use kukuri_domain::{
     EventId, TopicName, TopicRef, UnixMs,
     roster::{Act, Statement, Ticket},
+    topic::GroupId,
 };
 use kukuri_protocol::{
     json::record_key,
@@ -38,7 +39,7 @@ use crate::{
 ///
 /// The words are stored, and not derived from the membership log, because that log also has invites that stand for
 /// members' requests for a new key after a theft. An admin must hear the words of those from the member, and never see
-/// them on the screen.
+/// them on the screen. The record outlasts the invite, so that two people can compare the words after the join.
 const WORDS: RecordKey<String> = record_key("invite-words/").expendable();
 
 impl Local {
@@ -54,14 +55,22 @@ impl Local {
         invites.retain(|invite| all || !invite.is_closed);
         let preferences = self.stored().preferences().await?;
         let local = LocalReader::new(self.stored().store.as_ref());
+        let me = self.stored().profile.author;
+        // The id of the first statement is the group's.
+        let founding = roster.log.as_ref().and_then(|log| log.statements().next());
+        let group = founding.map(|it| GroupId(it.id().0));
         for invite in &mut invites {
             invite.label = preferences.invite_label(invite.id).await?;
-            if !invite.is_closed {
+            if !invite.is_closed || !invite.used_by.is_empty() {
                 invite.words = local.get(WORDS.join(invite.id)).await?;
             }
             let statement = roster.log.as_ref().and_then(|log| log.get(invite.id));
             if let Some(Act::Invite { key, .. }) = statement.map(Statement::act) {
                 invite.to = local.get(INVITED.join(key)).await?.map(AuthorView::from);
+                let has_joined_by_it = invite.used_by.iter().any(|it| it.pubkey == me);
+                if let Some(group) = group.filter(|_| has_joined_by_it) {
+                    invite.words = Some(self.stored().safety_words.get(group, *key).await?);
+                }
             }
             names.fill(&mut invite.by).await?;
             for author in invite.used_by.iter_mut().chain(&mut invite.to) {
@@ -164,7 +173,7 @@ impl Running {
         }
         let expires_at = (until != 0).then(|| UnixMs(until * 1_000));
         let local = self.engine.local();
-        local.set(WORDS.join(id), Some(&words), expires_at).await?;
+        local.set(WORDS.join(id), Some(&words), None).await?;
         let spelling = self
             .stored
             .spell_name(topic.keys().id, &ticket.name)

@@ -36,6 +36,8 @@ pub struct InviteNews {
     pub shut_out: Vec<(AuthorId, UnixMs)>,
     /// The inviter, while this device waits to be let in and is no member.
     pub awaited_inviter: Option<AuthorId>,
+    /// The key of the invite by which it waits.
+    pub awaited_key: Option<InviteKey>,
     /// Whether the invite by which it waits is a kept one.
     pub is_awaited_kept: bool,
 }
@@ -89,6 +91,7 @@ impl Membership {
             shut_out: Vec::from_iter(shut_out.map(|(person, at)| (*person, a_while_after(*at)))),
             admitted_at: self.last_admission_at(),
             awaited_inviter: self.entering.inviter().filter(|_| !self.is_in()),
+            awaited_key: self.entering.invite_key(),
             is_awaited_kept: self.entering.maker().is_some(),
             ..InviteNews::default()
         };

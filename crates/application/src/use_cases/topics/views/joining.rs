@@ -12,9 +12,10 @@ use crate::{
 impl Stored {
     pub(super) async fn load_invite_details(&self, id: TopicId) -> Result<InviteDetails, Failure> {
         let topic = self.engine.as_ref().and_then(|engine| engine.topic(&id));
-        let Some(news) = topic.and_then(|it| Some(it.group()?.invite_news())) else {
+        let Some(group) = topic.and_then(|it| it.group().cloned()) else {
             return Ok(InviteDetails::default());
         };
+        let news = group.invite_news();
         let status = match &self.mailboxes {
             Some(mailboxes) if news.is_awaited_kept || !news.admitted.is_empty() => {
                 mailboxes.status(id).await.unwrap_or_default()
@@ -22,9 +23,10 @@ impl Stored {
             _ => Status::default(),
         };
         let mut details = InviteDetails::default();
-        if let Some(inviter) = news.awaited_inviter {
+        if let Some((inviter, invite)) = news.awaited_inviter.zip(news.awaited_key) {
             details.joining = Some(Box::new(JoiningView {
                 inviter: self.get_author(inviter).await?,
+                words: self.safety_words.get(group.id(), invite).await?,
                 is_kept: news.is_awaited_kept,
                 is_in_mailbox: status.evidence.request == Some(RequestState::Deposited),
                 is_no_longer_valid: status.evidence.request == Some(RequestState::Refused),
