@@ -10,6 +10,7 @@ use kukuri_domain::{
     event::{Draft, Meaning},
     limits::PARCEL_LIFE_MS,
     mailbox::PROPOSAL_KEY,
+    roster::{Act, Statement},
     shared_text::{DESCRIPTION_KEY, TITLE_KEY},
     timer::TIMER_KEY,
 };
@@ -43,7 +44,18 @@ impl Jobs {
         // Anybody who has the ticket can write a request.
         let requests = requests.filter_map(|event| event.verify().ok());
         let (joins, mut profiles): (Vec<_>, Vec<_>) = requests.partition(|it| it.is_statement());
-        profiles.retain(|event| matches!(event.meaning(), Meaning::Profile(_)));
+        let group = group_of(&topic)?;
+        let askers =
+            joins
+                .iter()
+                .filter_map(|join| match Statement::read(join, group.id()).ok()?.act() {
+                    Act::Join(join) => Some(join.claim.person),
+                    _ => None,
+                });
+        let askers = BTreeSet::from_iter(askers);
+        profiles.retain(|event| {
+            askers.contains(&event.author()) && matches!(event.meaning(), Meaning::Profile(_))
+        });
         for event in &profiles {
             // Record the name first, so that the news of the admission can say who has joined.
             if let Meaning::Profile(profile) = event.meaning()
@@ -63,9 +75,7 @@ impl Jobs {
             expired: findings.expired,
             blanked: findings.blanked,
         };
-        group_of(&topic)?
-            .command(Command::ReviewInvites(review))
-            .await?;
+        group.command(Command::ReviewInvites(review)).await?;
         // The topic refuses the profile of somebody who was not admitted.
         let profiles = profiles.into_iter().map(|it| it.into_signed());
         topic.take_events(profiles.collect()).await?;
