@@ -172,6 +172,17 @@ export function conversationAnswers(world: World): Answers {
       const known = contactsOf(world).find((one) => one.author.pubkey === person)?.author;
       const author = known ?? OTHERS.find((one) => one.pubkey === person);
       if (author === undefined) return fail("not_found", "you share no topic with this person");
+      world.rosters.get(topic)?.invites.push({
+        id: author.pubkey,
+        by: world.own,
+        to: author,
+        at: new Date().toISOString(),
+        once: true,
+        expires_at: null,
+        used_by: [],
+        label: null,
+        is_closed: false,
+      });
       return { author, is_here: !world.isOffline };
     },
   };

@@ -12,7 +12,7 @@ import { useContacts } from "../../stores/people/contacts";
 import { usePresence } from "../../stores/people/presence";
 import { useSettings } from "../../stores/app/settings";
 import { useView } from "../../stores/app/view";
-import { answerWith, argsOf, openFamily, topics } from "../../testing/app";
+import { argsOf, openFamily, topics } from "../../testing/app";
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ["Date"], now: FAMILY_NOW });
@@ -126,9 +126,6 @@ describe("a private topic", () => {
     await user.click(invite);
     expect(await dialog().findByRole("alert")).toHaveTextContent("Could not invite");
     expect(invite).toHaveTextContent(/^Invite$/);
-    const sent = { id: "1", by: mock.world.own, to: familyOf(mock.world).grandpa, used_by: [] };
-    const open = { once: true, at: "2026-05-14T00:00:00Z", expires_at: null, is_closed: false };
-    answerWith(mock, { "topic.invites": () => [{ ...sent, ...open, label: null }] });
     await user.click(invite);
     await dialog().findByRole("button", { name: `Invited: ${isolated("Grandpa")}` });
     await user.click(invite);
