@@ -1,4 +1,5 @@
 // Buttons and icon buttons as the design has them. One main button per view.
+import type { LucideIcon } from "lucide-react";
 import type { ButtonHTMLAttributes, ReactNode, Ref } from "react";
 
 type ButtonProps = ButtonHTMLAttributes<HTMLButtonElement> & {
@@ -17,13 +18,22 @@ export function Button({ look = "plain", size = "normal", icon, children, ...res
   );
 }
 
+/** A button that looks like a link. */
+export function LinkButton(props: ButtonHTMLAttributes<HTMLButtonElement>) {
+  return <button type="button" className="link" {...props} />;
+}
+
 type IconButtonProps = ButtonHTMLAttributes<HTMLButtonElement> & {
+  /** The icon, in the usual size and weight. Any other sign is given as a child. */
+  icon?: LucideIcon;
+  isSmall?: boolean;
   label: string;
   isOn?: boolean;
   ref?: Ref<HTMLButtonElement>;
 };
 
-export function IconButton({ label, isOn, children, className, ...rest }: IconButtonProps) {
+export function IconButton(props: IconButtonProps) {
+  const { icon: Icon, isSmall, label, isOn, children, className, ...rest } = props;
   return (
     <button
       type="button"
@@ -33,7 +43,11 @@ export function IconButton({ label, isOn, children, className, ...rest }: IconBu
       {...rest}
       className={`icon-button ${className ?? ""}`}
     >
-      {children}
+      {Icon === undefined ? (
+        children
+      ) : (
+        <Icon size={isSmall === true ? 16 : 18} strokeWidth={1.75} />
+      )}
     </button>
   );
 }
@@ -58,6 +72,17 @@ export function FoldButton({ isOpen, onToggle, words, className }: FoldButtonPro
       }}
     >
       {words[isOpen ? 1 : 0]}
+    </button>
+  );
+}
+
+type ScopeProps = { isOn: boolean; onChoose: () => void; children: ReactNode };
+
+/** One of the filters above a list. */
+export function Scope({ isOn, onChoose, children }: ScopeProps) {
+  return (
+    <button type="button" className="scope" aria-pressed={isOn} onClick={onChoose}>
+      {children}
     </button>
   );
 }

@@ -330,14 +330,14 @@ export function Composer(props: ComposerProps) {
               </bdi>
             </p>
             <IconButton
+              icon={X}
+              isSmall
               label={t.conversation.cancelReply}
               onClick={() => {
                 setTarget(destination, null);
                 refocus();
               }}
-            >
-              <X size={16} strokeWidth={1.75} />
-            </IconButton>
+            />
           </div>
         )}
         {files.length > 0 && voice === null ? (
@@ -409,31 +409,29 @@ export function Composer(props: ComposerProps) {
         </div>
         <div className="composer-tools" data-arrows={destination.root === null ? 5 : 8}>
           <IconButton
+            icon={Paperclip}
             className="composer-clip"
             label={t.files.attach}
             onClick={() => void attachChosen(key, t.files.attach)}
-          >
-            <Paperclip size={18} strokeWidth={1.75} />
-          </IconButton>
+          />
           {hasCamera && text === "" ? (
             <IconButton
+              icon={Camera}
               className="composer-camera"
               label={t.outbox.camera}
               onClick={() => void attachFromCamera(key)}
-            >
-              <Camera size={18} strokeWidth={1.75} />
-            </IconButton>
+            />
           ) : null}
           {canRecord && text === "" && files.length === 0 ? (
             <IconButton
+              icon={Mic}
               className="composer-mic"
               label={t.media.record}
               onClick={() => setRecordsIn(key)}
-            >
-              <Mic size={18} strokeWidth={1.75} />
-            </IconButton>
+            />
           ) : null}
           <IconButton
+            icon={Smile}
             className="composer-emoji"
             label={t.emoji}
             aria-haspopup="dialog"
@@ -441,9 +439,7 @@ export function Composer(props: ComposerProps) {
             onClick={() => {
               setPicking(true);
             }}
-          >
-            <Smile size={18} strokeWidth={1.75} />
-          </IconButton>
+          />
           <IconButton
             label={props.verb}
             className={

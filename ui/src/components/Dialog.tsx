@@ -14,6 +14,10 @@ type DialogProps = {
   children: ReactNode;
   /** What stands below; it may close the dialog as Escape does. */
   footer?: ReactNode | ((leave: () => void) => ReactNode);
+  /** In place of `footer`: the dialog's one button, which is shown after Cancel. */
+  action?: ReactNode;
+  /** Whether that Cancel has the first focus, so that a stray Enter does no harm. */
+  startsOnCancel?: true;
   isNarrow?: boolean;
   /** Its height changes with a choice in it, and the choices must stay under the pointer. */
   isAtTop?: boolean;
@@ -86,9 +90,7 @@ export function Dialog(props: DialogProps) {
           <h2 id={titleId} className="title grow">
             {title}
           </h2>
-          <IconButton label={t.close} onClick={leave}>
-            <X size={18} strokeWidth={1.75} />
-          </IconButton>
+          <IconButton icon={X} label={t.close} onClick={leave} />
         </div>
         <div className="dialog-body">{children}</div>
         {isAsking ? (
@@ -102,6 +104,13 @@ export function Dialog(props: DialogProps) {
             <Button ref={stay} onClick={goOn}>
               {t.goOn}
             </Button>
+          </div>
+        ) : props.action !== undefined ? (
+          <div className="dialog-foot">
+            <Button data-first-focus={props.startsOnCancel} onClick={leave}>
+              {t.cancel}
+            </Button>
+            {props.action}
           </div>
         ) : footer === undefined ? null : (
           <div className="dialog-foot">{typeof footer === "function" ? footer(leave) : footer}</div>

@@ -168,9 +168,9 @@ export function EmojiPicker({ anchor, align, label, onEnd }: PickerProps) {
               onClick={() => {
                 turnTo(one);
               }}
-            >
-              <Icon size={16} strokeWidth={1.75} aria-hidden="true" />
-            </IconButton>
+              icon={Icon}
+              isSmall
+            />
           );
         })}
       </div>

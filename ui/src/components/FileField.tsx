@@ -36,13 +36,13 @@ export function FileField({ purpose, takesFolder = false, ...field }: FileFieldP
   };
   const button = (label: string, wanted: FilePurpose, Icon: typeof File) => (
     <IconButton
+      icon={Icon}
+      isSmall
       label={label}
       onClick={(event) => {
         void choose(event.currentTarget, wanted);
       }}
-    >
-      <Icon size={16} strokeWidth={1.75} />
-    </IconButton>
+    />
   );
   return (
     <Field

@@ -58,13 +58,9 @@ function Actions({ message, onEdit }: { message: Message; onEdit: OutboxProps["o
   const t = useText().outbox;
   return (
     <>
-      <IconButton label={t.cancel} onClick={() => cancelMessages([message])}>
-        <X size={16} strokeWidth={1.75} />
-      </IconButton>
+      <IconButton icon={X} isSmall label={t.cancel} onClick={() => cancelMessages([message])} />
       {onEdit === undefined ? null : (
-        <IconButton label={t.edit} onClick={() => onEdit(message)}>
-          <Pencil size={16} strokeWidth={1.75} />
-        </IconButton>
+        <IconButton icon={Pencil} isSmall label={t.edit} onClick={() => onEdit(message)} />
       )}
     </>
   );

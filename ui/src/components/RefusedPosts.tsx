@@ -5,7 +5,7 @@ import { detailsOf, meaningOf } from "../i18n/errors";
 import * as ipc from "../ipc";
 import type { AppError, TopicId } from "../ipc/bindings";
 import { cancelMessages, useOutbox, type Message } from "../stores/writing/outbox";
-import { useToasts } from "../stores/app/toasts";
+import { attempt } from "../stores/files/files";
 import { Button } from "./Button";
 import { copyText } from "./clipboard";
 import { MessageTiles } from "./Outbox";
@@ -84,11 +84,4 @@ export function RefusedPosts({ messages, error, composer }: RefusedPostsProps) {
   );
 }
 
-async function openFolder(): Promise<void> {
-  try {
-    await ipc.openDataFolder();
-  } catch (thrown) {
-    const error = ipc.errorOf(thrown);
-    useToasts.getState().show({ kind: "error", text: (t) => t.folderNotOpened, error });
-  }
-}
+const openFolder = () => attempt((t) => t.folderNotOpened, ipc.openDataFolder);

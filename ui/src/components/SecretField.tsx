@@ -28,13 +28,13 @@ export function SecretField({ onChange, ...field }: SecretFieldProps) {
       onText={onChange}
       tool={
         <IconButton
+          icon={Icon}
+          isSmall
           label={isShown ? t.hideSecret : t.showSecret}
           onClick={() => {
             setShown(!isShown);
           }}
-        >
-          <Icon size={16} strokeWidth={1.75} />
-        </IconButton>
+        />
       }
     />
   );

@@ -33,9 +33,7 @@ export function SecretNotice({ secret, onOpen, onPaste, onSend, onClose }: Secre
           {secret === "ticket" ? choice(p.paste, onPaste) : null}
           {choice(p.send, onSend)}
           {onClose === undefined ? null : (
-            <IconButton label={t.close} onClick={onClose}>
-              <X size={16} strokeWidth={1.75} />
-            </IconButton>
+            <IconButton icon={X} isSmall label={t.close} onClick={onClose} />
           )}
         </>
       }

@@ -2,7 +2,7 @@
 import { useText } from "../i18n";
 import * as ipc from "../ipc";
 import type { AppError, TopicId } from "../ipc/bindings";
-import { useToasts } from "../stores/app/toasts";
+import { attempt } from "../stores/files/files";
 import { Button } from "./Button";
 
 type SendAnywayProps = { error: AppError; topic: TopicId | undefined; send: () => void };
@@ -12,13 +12,13 @@ export function SendAnyway({ error, topic, send }: SendAnywayProps) {
   const t = useText();
   if (error.problem.kind !== "late_clock" || topic === undefined) return null;
   const trustAndSend = async () => {
-    try {
-      await ipc.trustClock(topic);
+    if (
+      await attempt(
+        (text) => text.timer.notTrusted,
+        () => ipc.trustClock(topic),
+      )
+    )
       send();
-    } catch (thrown) {
-      const failed = ipc.errorOf(thrown);
-      useToasts.getState().show({ kind: "error", text: (t) => t.timer.notTrusted, error: failed });
-    }
   };
   return (
     <Button size="small" onClick={() => void trustAndSend()}>

@@ -8,7 +8,7 @@ import { useLink } from "../stores/app/link";
 import { useToasts, type Toast } from "../stores/app/toasts";
 import { useTopics } from "../stores/topics/topics";
 import { useView } from "../stores/app/view";
-import { IconButton } from "./Button";
+import { IconButton, LinkButton } from "./Button";
 import { copyText } from "./clipboard";
 import { StatusIcon } from "./signs/StatusIcon";
 import { useRemedyAction } from "./useRemedyAction";
@@ -104,40 +104,36 @@ function OneToast({ toast }: { toast: Toast }) {
         )}
       </span>
       {toast.error === null ? null : (
-        <button
-          type="button"
-          className="link"
+        <LinkButton
           onClick={() => {
             if (toast.error !== null) void copyText(detailsOf(toast.error));
           }}
         >
           {t.copyDetails}
-        </button>
+        </LinkButton>
       )}
       {[offer, action].map((one, index) =>
         one === null ? null : (
-          <button
+          <LinkButton
             key={index}
-            type="button"
-            className="link"
             onClick={() => {
               one.run();
               close(id);
             }}
           >
             {one.label}
-          </button>
+          </LinkButton>
         ),
       )}
       {toast.kind === "deleting" ? null : (
         <IconButton
+          icon={X}
+          isSmall
           label={t.close}
           onClick={() => {
             close(id);
           }}
-        >
-          <X size={16} strokeWidth={1.75} />
-        </IconButton>
+        />
       )}
     </div>
   );

@@ -29,6 +29,13 @@ export function isComposing(event: { isComposing: boolean; keyCode: number }): b
   return event.isComposing || event.keyCode === 229;
 }
 
+/** A key handler that runs `act` on Enter, unless that Enter belongs to an input method. */
+export const onEnter = (act: () => void) => (event: KeyboardEvent) => {
+  if (event.key !== "Enter" || isComposing(event.nativeEvent)) return;
+  event.preventDefault();
+  act();
+};
+
 const NOT_LATIN = /^(?!\p{sc=Latin})[\p{L}\p{M}]$/u;
 
 /**

@@ -1,5 +1,5 @@
-// Findings, reasons and causes in the window's language. Rust's catalogue words them; an older node
-// sends English only.
+// Findings, reasons and causes in the window's language. Rust's catalogue words them. Where a view
+// has no words, such as an attempt that still runs, its English is shown.
 import type { AttemptView, CheckView, Conclusion, Language, Words } from "../ipc/bindings";
 import { phrased } from "./phrased";
 

@@ -150,9 +150,7 @@ function VoiceBar({ isEmpty, onDiscard, onSend, onEscape, children }: VoiceBarPr
         onEscape();
       }}
     >
-      <IconButton label={t.discard} onClick={onDiscard}>
-        <Trash2 size={18} strokeWidth={1.75} />
-      </IconButton>
+      <IconButton icon={Trash2} label={t.discard} onClick={onDiscard} />
       {children}
       <IconButton
         className="recorder-send"

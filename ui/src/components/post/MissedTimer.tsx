@@ -1,5 +1,6 @@
 // The mark of a post that does not disappear, although the topic had a timer when it was written.
 import { useText } from "../../i18n";
+import { LinkButton } from "../Button";
 
 /** `onDelete` is null unless the user can delete the post. */
 export function MissedTimer({ onDelete }: { onDelete: (() => void) | null }) {
@@ -7,11 +8,7 @@ export function MissedTimer({ onDelete }: { onDelete: (() => void) | null }) {
   return (
     <p className="missed-timer">
       {t.timer.missed}{" "}
-      {onDelete === null ? null : (
-        <button type="button" className="link" onClick={onDelete}>
-          {t.deletePost}
-        </button>
-      )}
+      {onDelete === null ? null : <LinkButton onClick={onDelete}>{t.deletePost}</LinkButton>}
     </p>
   );
 }

@@ -114,6 +114,8 @@ export function BookmarksView({ own }: { own: AuthorView }) {
                       />
                     )}
                     <IconButton
+                      icon={BookmarkX}
+                      isSmall
                       label={
                         item.post === null
                           ? t.bookmarks.remove
@@ -122,9 +124,7 @@ export function BookmarksView({ own }: { own: AuthorView }) {
                       onClick={(event) => {
                         remove(event.currentTarget, item);
                       }}
-                    >
-                      <BookmarkX size={16} strokeWidth={1.75} />
-                    </IconButton>
+                    />
                   </div>
                 </li>
               );

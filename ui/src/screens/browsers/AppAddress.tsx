@@ -2,6 +2,7 @@
 import { useState } from "react";
 import { Button } from "../../components/Button";
 import { Field } from "../../components/Field";
+import { Form } from "../../components/Form";
 import { ErrorNotice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
 import { useText } from "../../i18n";
@@ -25,10 +26,9 @@ export function AppAddress() {
     </>
   );
   return (
-    <form
+    <Form
       className="setting"
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={() => {
         if (typed !== null) void ask(() => save(typed));
       }}
     >
@@ -47,6 +47,6 @@ export function AppAddress() {
       )}
       {error === null ? null : <ErrorNotice error={error} title={t.notSaved} />}
       <Restart />
-    </form>
+    </Form>
   );
 }

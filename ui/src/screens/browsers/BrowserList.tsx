@@ -3,6 +3,7 @@ import { useRef, useState } from "react";
 import { Smartphone } from "lucide-react";
 import { Button } from "../../components/Button";
 import { Field } from "../../components/Field";
+import { Form } from "../../components/Form";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { OnlineDot } from "../../components/signs/OnlineDot";
 import { useAsking } from "../../components/useAsking";
@@ -129,10 +130,9 @@ function Browser({ browser, onChanged, onRemove }: BrowserProps) {
         ) : null}
       </div>
       {step === "rename" ? (
-        <form
+        <Form
           className="browser-step"
-          onSubmit={(event) => {
-            event.preventDefault();
+          onSubmit={() => {
             if (isChanged) change(() => ipc.renameBrowser(browser.id, name.trim()));
             else close();
           }}
@@ -150,7 +150,7 @@ function Browser({ browser, onChanged, onRemove }: BrowserProps) {
           <Button look="main" type="submit">
             {text.save}
           </Button>
-        </form>
+        </Form>
       ) : null}
       {step === "sign-out" ? (
         <SignOutQuestion browsers={[browser]} verb={verb} onSignOut={signOut} onCancel={close} />

@@ -3,6 +3,7 @@ import { useState } from "react";
 import { useStore } from "zustand";
 import { Button } from "../../components/Button";
 import { Field } from "../../components/Field";
+import { Form } from "../../components/Form";
 import { StatusIcon } from "../../components/signs/StatusIcon";
 import { useLanguage, useText, type Text } from "../../i18n";
 import { reasonOf } from "../../i18n/errors";
@@ -63,13 +64,7 @@ export function CodeForm() {
     <Gate title={title} remark={t.onlyShows}>
       {isStillListed ? <p>{stillListed}</p> : null}
       <p>{text}</p>
-      <form
-        className="gate-form"
-        onSubmit={(event) => {
-          event.preventDefault();
-          void signInWith(codeIn(typed));
-        }}
-      >
+      <Form className="gate-form" onSubmit={() => void signInWith(codeIn(typed))}>
         <Field
           label={t.code}
           value={typed}
@@ -88,7 +83,7 @@ export function CodeForm() {
         <Button look="main" size="large" type="submit" aria-busy={isBusy}>
           {isBusy ? t.checking : t.do}
         </Button>
-      </form>
+      </Form>
       <p className="gate-remark">
         {t.onServer} <code>kukuri web add</code>
       </p>

@@ -1,7 +1,7 @@
 // Above the composer of a community: its rules for a newcomer, where the user stands, and for a moderator
 // how many newcomers wait. Without a founder: one who has approved the user.
 import { useLayoutEffect, useRef, useState } from "react";
-import { FoldButton } from "../../components/Button";
+import { FoldButton, LinkButton } from "../../components/Button";
 import { PostText } from "../../components/post/PostText";
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
@@ -30,15 +30,13 @@ export function CommunityLine({ topic }: { topic: string }) {
       {role !== "newcomer" || about === "" ? null : <Rules key={about} text={about} />}
       {standing === null ? null : <p>{standing}</p>}
       {newcomers === 0 ? null : (
-        <button
-          type="button"
-          className="link"
+        <LinkButton
           onClick={() => {
             useView.getState().setOverlay({ kind: "community", topic, list: "newcomers" });
           }}
         >
           {c.waiting(newcomers)}
-        </button>
+        </LinkButton>
       )}
     </div>
   );
@@ -77,18 +75,14 @@ function Offer({ id }: { id: string }) {
     <div className="community-line">
       <p>{c.line(`${isolated(nameOf(founder))} (…${founder.npub.slice(-4)})`)}</p>
       <span className="community-decide">
-        <button type="button" className="link" onClick={() => void offerFounder(topic, founder)}>
-          {c.open}
-        </button>
-        <button
-          type="button"
-          className="link"
+        <LinkButton onClick={() => void offerFounder(topic, founder)}>{c.open}</LinkButton>
+        <LinkButton
           onClick={() => {
             readNews([item]);
           }}
         >
           {c.later}
-        </button>
+        </LinkButton>
       </span>
     </div>
   );

@@ -10,7 +10,7 @@ import {
   UserRoundPlus,
   UsersRound,
 } from "lucide-react";
-import { Button } from "../../components/Button";
+import { Button, LinkButton } from "../../components/Button";
 import { copyText } from "../../components/clipboard";
 import { ContextMenu, pointOf, type Point } from "../../components/ContextMenu";
 import { PostText } from "../../components/post/PostText";
@@ -68,13 +68,9 @@ export function CommunitySection({ topic, own }: { topic: TopicView; own: Author
       {topic.founder === undefined ? (
         <section className="members-group">
           <p className="help">{c.found.offer}</p>
-          <button
-            type="button"
-            className="link"
-            onClick={opens({ kind: "found", topic: topic.id })}
-          >
+          <LinkButton onClick={opens({ kind: "found", topic: topic.id })}>
             {c.found.open}
-          </button>
+          </LinkButton>
         </section>
       ) : community === undefined ? null : (
         <Founded
@@ -98,9 +94,9 @@ function Founded({ topic, community, isFounder }: FoundedProps) {
         <section className="members-group community-about">
           {about === "" ? null : <PostText text={about} names={NO_NAMES} own={null} />}
           {isFounder ? (
-            <button type="button" className="link" onClick={opens({ kind: "about", topic })}>
+            <LinkButton onClick={opens({ kind: "about", topic })}>
               {about === "" ? c.addAbout : c.editAbout}
-            </button>
+            </LinkButton>
           ) : null}
         </section>
       )}

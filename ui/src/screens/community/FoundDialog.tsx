@@ -63,19 +63,16 @@ export function FoundDialog({ topic, onClose }: DialogProps) {
       title={c.title(isolated(titleOf(topic)))}
       isUnsaved={about !== (earlier?.about ?? "")}
       onClose={onClose}
-      footer={(leave) => (
-        <>
-          <Button onClick={leave}>{t.cancel}</Button>
-          <Button
-            look="main"
-            aria-busy={isBusy}
-            disabled={candidates === null}
-            onClick={() => void ask(found)}
-          >
-            {c.do}
-          </Button>
-        </>
-      )}
+      action={
+        <Button
+          look="main"
+          aria-busy={isBusy}
+          disabled={candidates === null}
+          onClick={() => void ask(found)}
+        >
+          {c.do}
+        </Button>
+      }
     >
       <div className="community-stack">
         <p className="dialog-text">{c.means}</p>
@@ -151,14 +148,11 @@ export function AboutDialog({ topic, onClose }: DialogProps) {
       title={isolated(titleOf(topic))}
       isUnsaved={isChanged}
       onClose={onClose}
-      footer={(leave) => (
-        <>
-          <Button onClick={leave}>{t.cancel}</Button>
-          <Button look="main" aria-busy={isBusy} onClick={() => void ask(save)}>
-            {t.save}
-          </Button>
-        </>
-      )}
+      action={
+        <Button look="main" aria-busy={isBusy} onClick={() => void ask(save)}>
+          {t.save}
+        </Button>
+      }
     >
       <AboutField text={about} onText={setAbout} />
       {error === null ? null : <ErrorNotice error={error} title={t.community.failed} />}

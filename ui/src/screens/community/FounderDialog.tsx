@@ -3,6 +3,7 @@ import { useState } from "react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { Field } from "../../components/Field";
+import { Form } from "../../components/Form";
 import { ErrorNotice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
 import { isolated, nameOf } from "../../domain/names";
@@ -40,13 +41,7 @@ export function FounderDialog({ topic, onClose }: { topic: TopicView; onClose: (
             {isOwn ? c.meansOwn : c.means(isolated(nameOf(topic.founder)))}
           </p>
         )}
-        <form
-          className="community-form"
-          onSubmit={(event) => {
-            event.preventDefault();
-            void ask(follow);
-          }}
-        >
+        <Form className="community-form" onSubmit={() => void ask(follow)}>
           <Field
             required
             label={c.byLink}
@@ -61,7 +56,7 @@ export function FounderDialog({ topic, onClose }: { topic: TopicView; onClose: (
             }}
           />
           <Button type="submit">{c.next}</Button>
-        </form>
+        </Form>
         <div>
           <Button onClick={() => void ask(followNobody)}>{c.none}</Button>
           <p className="help community-why">{c.noneMeans}</p>

@@ -6,6 +6,7 @@ import { copyText } from "../../components/clipboard";
 import { Dialog } from "../../components/Dialog";
 import { Field } from "../../components/Field";
 import { FilesLine } from "../../components/files/PostFiles";
+import { Form } from "../../components/Form";
 import { ErrorNotice } from "../../components/Notice";
 import { PostText } from "../../components/post/PostText";
 import { useRead } from "../../components/useRead";
@@ -366,13 +367,7 @@ function WelcomeByKey({ topic }: { topic: string }) {
     else if (await welcome(topic, { pubkey, npub, name: null })) setText("");
   };
   return (
-    <form
-      className="community-form"
-      onSubmit={(event) => {
-        event.preventDefault();
-        void submit();
-      }}
-    >
+    <Form className="community-form" onSubmit={() => void submit()}>
       <Field
         label={c.byKey}
         placeholder="npub1…"
@@ -385,6 +380,6 @@ function WelcomeByKey({ topic }: { topic: string }) {
         }}
       />
       <Button type="submit">{c.welcome}</Button>
-    </form>
+    </Form>
   );
 }

@@ -71,18 +71,15 @@ export function DismissDialog({ topic, person, onClose }: DismissProps) {
       isNarrow
       title={c.endTitle(isolated(nameOf(person)))}
       onClose={onClose}
-      footer={
-        <>
-          <Button onClick={onClose}>{t.cancel}</Button>
-          <Button
-            look="danger"
-            aria-busy={isBusy}
-            disabled={preview === null}
-            onClick={() => void ask(dismiss)}
-          >
-            {c.end}
-          </Button>
-        </>
+      action={
+        <Button
+          look="danger"
+          aria-busy={isBusy}
+          disabled={preview === null}
+          onClick={() => void ask(dismiss)}
+        >
+          {c.end}
+        </Button>
       }
     >
       <div className="community-stack">

@@ -1,7 +1,7 @@
 // Beside the lanes: what one can do oneself, and whether this device is able to connect.
 import { useEffect } from "react";
 import { Copy, X } from "lucide-react";
-import { Button, IconButton } from "../../components/Button";
+import { Button, IconButton, LinkButton } from "../../components/Button";
 import { copyText } from "../../components/clipboard";
 import { ErrorNotice } from "../../components/Notice";
 import { StatusIcon } from "../../components/signs/StatusIcon";
@@ -34,9 +34,7 @@ export function AdvicePanel({ topic, onClose }: { topic: TopicView; onClose: () 
     <>
       <header className="head">
         <h2 className="heading grow">{t.whatYouCanDo}</h2>
-        <IconButton label={t.close} onClick={onClose}>
-          <X size={18} strokeWidth={1.75} />
-        </IconButton>
+        <IconButton icon={X} label={t.close} onClick={onClose} />
       </header>
       <div className="panel-scroll panel-advice">
         {hasOthers ? null : digits !== null ? (
@@ -111,7 +109,7 @@ function Device({ now }: { now: number }) {
     <section className="checks" aria-busy={isChecking}>
       <div className="checks-head">
         <h3 className="section-title grow">{t.thisDevice}</h3>
-        <button type="button" className="link" onClick={() => void check()}>
+        <LinkButton onClick={() => void check()}>
           {isChecking
             ? t.checking
             : checkedAt === null
@@ -119,7 +117,7 @@ function Device({ now }: { now: number }) {
               : age < 60_000
                 ? t.checkedNow
                 : t.checkedAgo(t.entries.span(age))}
-        </button>
+        </LinkButton>
       </div>
       {checkError === null ? null : <ErrorNotice error={checkError} />}
       <ul>

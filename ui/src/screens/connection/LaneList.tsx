@@ -1,6 +1,6 @@
 // The ways of finding people, one lane each on a shared axis, and the same as a table.
 import { useState } from "react";
-import { FoldButton } from "../../components/Button";
+import { FoldButton, LinkButton } from "../../components/Button";
 import { StatusIcon } from "../../components/signs/StatusIcon";
 import type { Lane, Lanes } from "../../domain/lanes";
 import { nowName, tickName, ticks } from "../../domain/lanes";
@@ -74,15 +74,13 @@ function OneLane({ lane, axis, isAlone }: { lane: Lane; axis: Lanes; isAlone: bo
         <p className="lane-hints">
           {words.hints.join(" ")}{" "}
           {remedy === null || ipc.isBrowser() ? null : (
-            <button
-              type="button"
-              className="link"
+            <LinkButton
               onClick={() => {
                 useView.getState().openSettings(remedy.group);
               }}
             >
               {remedy.text}
-            </button>
+            </LinkButton>
           )}
         </p>
       ) : null}

@@ -134,9 +134,9 @@ describe("the cause of a topic", () => {
   });
 });
 
-it("shows the English of an older node, which sends no words", () => {
-  const older = { cause: "the moon is full", remedy: "wait" };
-  expect(diagnosisOf(older, "ja")).toEqual(older);
+it("shows the English of a view that has no words", () => {
+  const bare = { cause: "the moon is full", remedy: "wait" };
+  expect(diagnosisOf(bare, "ja")).toEqual(bare);
   const check = { name: "clock", result: "ok", detail: "agrees", took_ms: 1 } as const;
   expect(findingOf(check, "ja")).toBe("agrees");
   expect(findingOf({ ...check, words: { en: "right", ja: "合っています" } }, "en")).toBe("right");

@@ -1,7 +1,7 @@
 // The entries of the topic on screen: a filter, the table, and how much of it was read.
 import { useEffect, useMemo, useRef, useState } from "react";
 import { Plus, Search, X } from "lucide-react";
-import { Button, IconButton } from "../../components/Button";
+import { Button, IconButton, Scope } from "../../components/Button";
 import { isComposing, moveFocus } from "../../components/focus";
 import { ErrorNotice } from "../../components/Notice";
 import { StatusIcon } from "../../components/signs/StatusIcon";
@@ -122,16 +122,10 @@ export function EntriesView({ topic, own }: { topic: TopicView; own: AuthorView 
           }}
         />
         {goneCount === 0 ? null : (
-          <button
-            type="button"
-            className="scope"
-            aria-pressed={isGoneShown}
-            onClick={() => {
-              store.showGone(!isGoneShown);
-            }}
-          >
+          <Scope isOn={isGoneShown} onChoose={() => store.showGone(!isGoneShown)}>
+            {" "}
             {t.entries.goneShown(goneCount)}
-          </button>
+          </Scope>
         )}
         <span className="grow" />
         {isReadOnly ? null : (

@@ -5,6 +5,7 @@ import { ChevronDown } from "lucide-react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { isComposing } from "../../components/focus";
+import { Form } from "../../components/Form";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import {
   bytesOf,
@@ -105,12 +106,9 @@ export function EntryDialog({ topic, entryKey, base, onClose }: EntryDialogProps
         </>
       )}
     >
-      <form
+      <Form
         className="entry-form"
-        onSubmit={(event) => {
-          event.preventDefault();
-          void write();
-        }}
+        onSubmit={() => void write()}
         onKeyDown={(event) => {
           if (isComposing(event.nativeEvent)) return;
           if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) {
@@ -212,7 +210,7 @@ export function EntryDialog({ topic, entryKey, base, onClose }: EntryDialogProps
           </select>
           <ChevronDown size={14} strokeWidth={2} aria-hidden="true" />
         </span>
-      </form>
+      </Form>
     </Dialog>
   );
 }

@@ -51,31 +51,26 @@ export function EntryPanel({ topic, entryKey, own }: PanelProps) {
         </h2>
         {isHolding && current.file === undefined ? (
           <IconButton
+            icon={Copy}
             label={current.value === undefined ? t.entries.copyBase64 : t.entries.copyValue}
             onClick={() => void copyText(current.value ?? current.value_base64 ?? "")}
-          >
-            <Copy size={18} strokeWidth={1.75} />
-          </IconButton>
+          />
         ) : null}
         {isReadOnly ? null : (
           <IconButton
+            icon={Pencil}
             label={t.entries.edit}
             onClick={() => void change("entry", topic.id, entryKey)}
-          >
-            <Pencil size={18} strokeWidth={1.75} />
-          </IconButton>
+          />
         )}
         {isHolding && !isReadOnly ? (
           <IconButton
+            icon={Trash2}
             label={t.entries.remove}
             onClick={() => void change("delete-entry", topic.id, entryKey)}
-          >
-            <Trash2 size={18} strokeWidth={1.75} />
-          </IconButton>
+          />
         ) : null}
-        <IconButton label={t.close} onClick={close}>
-          <X size={18} strokeWidth={1.75} />
-        </IconButton>
+        <IconButton icon={X} label={t.close} onClick={close} />
       </header>
       <div className="panel-scroll panel-entry" aria-busy={isLoading} tabIndex={0}>
         {error === null ? null : (

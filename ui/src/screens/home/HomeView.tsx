@@ -3,7 +3,7 @@
 import { useCallback, useEffect, useMemo, useRef, useState, type KeyboardEvent } from "react";
 import { Inbox, Search } from "lucide-react";
 import { Beyond } from "../../components/Beyond";
-import { Button, IconButton } from "../../components/Button";
+import { Button, IconButton, Scope, LinkButton } from "../../components/Button";
 import { isChosenByKeys, isSelectedByKeys, moveFocus, shortcutKey } from "../../components/focus";
 import { ReadFailed } from "../../components/Notice";
 import { Divider } from "../../components/post/Divider";
@@ -124,38 +124,28 @@ export function HomeView({ own }: { own: AuthorView }) {
         <h1 className="heading">{t.home.title}</h1>
         <span className="head-remark ellipsis grow">{t.home.remark(shownTopics.length)}</span>
         <IconButton
+          icon={Search}
           label={t.search}
           onClick={() => {
             useSearch.getState().setTopic(null);
             useView.getState().openSearch();
           }}
-        >
-          <Search size={18} strokeWidth={1.75} />
-        </IconButton>
+        />
         <IconButton
+          icon={Inbox}
           label={t.inbox.title}
           isOn={isInboxOpen}
           onClick={() => {
             useView.getState().setInbox(!isInboxOpen);
           }}
-        >
-          <Inbox size={18} strokeWidth={1.75} />
-        </IconButton>
+        />
       </header>
       <NodeNotice />
       <div className="search-scopes home-kinds" role="group" aria-label={t.home.show}>
         {KINDS.map((one) => (
-          <button
-            key={one}
-            type="button"
-            className="scope"
-            aria-pressed={kind === one}
-            onClick={() => {
-              setKind(one);
-            }}
-          >
+          <Scope key={one} isOn={kind === one} onChoose={() => setKind(one)}>
             {one === "all" ? t.allTopics : t.home[one]}
-          </button>
+          </Scope>
         ))}
       </div>
       {error === null ? null : <ReadFailed error={error} onAgain={() => void open()} />}
@@ -271,16 +261,14 @@ function Many({ topic }: { topic: TopicView }) {
       <span className="grow">
         {t.home.newIn(topic.unread)} <bdi>{titleOf(topic)}</bdi>
       </span>
-      <button
-        type="button"
-        className="link"
+      <LinkButton
         aria-label={t.home.openTopic(isolated(titleOf(topic)))}
         onClick={() => {
           useView.getState().openTopic(topic.id);
         }}
       >
         {t.home.open}
-      </button>
+      </LinkButton>
     </p>
   );
 }

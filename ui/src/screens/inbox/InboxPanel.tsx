@@ -3,7 +3,7 @@
 import { useEffect } from "react";
 import { CheckCheck, X } from "lucide-react";
 import { Avatar } from "../../components/Avatar";
-import { Button, IconButton } from "../../components/Button";
+import { Button, IconButton, Scope } from "../../components/Button";
 import { isChosenByKeys, isSelectedByKeys, shortcutKey } from "../../components/focus";
 import { Name } from "../../components/Name";
 import { Doubtful } from "../../components/post/Doubtful";
@@ -76,32 +76,21 @@ export function InboxPanel({ onClose }: { onClose: () => void }) {
           {news === 0 ? "" : t.inbox.news(news)}
         </span>
         <IconButton
+          icon={CheckCheck}
           label={t.inbox.readAll}
           onClick={() => {
             readAll();
             readNews(communities.news);
           }}
-        >
-          <CheckCheck size={18} strokeWidth={1.75} />
-        </IconButton>
-        <IconButton label={t.close} onClick={onClose}>
-          <X size={18} strokeWidth={1.75} />
-        </IconButton>
+        />
+        <IconButton icon={X} label={t.close} onClick={onClose} />
       </header>
       {isPhone ? <NodeNotice /> : null}
       <div className="search-scopes" role="group" aria-label={t.inbox.show}>
         {FILTERS.map((one) => (
-          <button
-            key={one}
-            type="button"
-            className="scope"
-            aria-pressed={filter === one}
-            onClick={() => {
-              setFilter(one);
-            }}
-          >
+          <Scope key={one} isOn={filter === one} onChoose={() => setFilter(one)}>
             {t.inbox.filters[one]}
-          </button>
+          </Scope>
         ))}
       </div>
       <div className="inbox-scroll">

@@ -4,6 +4,7 @@ import { Button } from "../../components/Button";
 import { copyText } from "../../components/clipboard";
 import { Dialog } from "../../components/Dialog";
 import { FileField } from "../../components/FileField";
+import { Form } from "../../components/Form";
 import { ErrorNotice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
 import { useOperation } from "../../components/useOperation";
@@ -62,14 +63,7 @@ export function ExportDialog({ topic, onClose }: { topic: TopicView; onClose: ()
       }
     >
       <p className="dialog-text">{t.export.means}</p>
-      <form
-        id={form}
-        className="dialog-remark"
-        onSubmit={(event) => {
-          event.preventDefault();
-          void start();
-        }}
-      >
+      <Form id={form} className="dialog-remark" onSubmit={() => void start()}>
         <FileField
           purpose="make"
           data-first-focus
@@ -82,7 +76,7 @@ export function ExportDialog({ topic, onClose }: { topic: TopicView; onClose: ()
             forget();
           }}
         />
-      </form>
+      </Form>
       {error === null ? null : <ErrorNotice error={error} title={t.export.failed} />}
     </Dialog>
   );

@@ -47,15 +47,11 @@ export function LeaveDialog({ topic, onClose }: { topic: TopicView; onClose: () 
       isNarrow
       title={t.leaveTitle(isolated(titleOf(topic)))}
       onClose={onClose}
-      footer={
-        <>
-          <Button data-first-focus onClick={onClose}>
-            {t.cancel}
-          </Button>
-          <Button look="danger" disabled={isLoading} onClick={() => void leave()}>
-            {t.leaveDo}
-          </Button>
-        </>
+      startsOnCancel
+      action={
+        <Button look="danger" disabled={isLoading} onClick={() => void leave()}>
+          {t.leaveDo}
+        </Button>
       }
     >
       <p className="dialog-text">

@@ -3,7 +3,7 @@ import { useState, type ReactNode } from "react";
 import { Hash, Lock, Ticket } from "lucide-react";
 import { Dialog } from "../../components/Dialog";
 import { Face } from "../../components/Face";
-import { isComposing } from "../../components/focus";
+import { onEnter } from "../../components/focus";
 import { Name, NameKey } from "../../components/Name";
 import { onPastedSecret } from "../../components/onPastedSecret";
 import { NotesPicture, TopicPicture } from "../../components/TopicPicture";
@@ -70,11 +70,7 @@ export function PencilDialog({ onClose }: { onClose: () => void }) {
         value={text}
         onChange={(event) => setText(event.target.value)}
         onPaste={onPastedSecret(takeSecret)}
-        onKeyDown={(event) => {
-          if (event.key !== "Enter" || isComposing(event.nativeEvent)) return;
-          event.preventDefault();
-          void openFirst();
-        }}
+        onKeyDown={onEnter(() => void openFirst())}
         autoComplete="off"
       />
       <Rows rows={found} />

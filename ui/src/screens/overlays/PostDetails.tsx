@@ -17,9 +17,7 @@ export function PostDetails({ post, onClose }: { post: PostView; onClose: () => 
     <p className="key-line">
       <span className="grow">{name}</span>
       <span className="key">{short}</span>
-      <IconButton label={label} onClick={() => void copyText(whole)}>
-        <Copy size={16} strokeWidth={1.75} />
-      </IconButton>
+      <IconButton icon={Copy} isSmall label={label} onClick={() => void copyText(whole)} />
     </p>
   );
   return (

@@ -2,6 +2,7 @@
 import { useState } from "react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
+import { Form } from "../../components/Form";
 import { ErrorNotice } from "../../components/Notice";
 import { Quoted } from "../../components/post/QuoteBox";
 import { SecretNotice } from "../../components/SecretNotice";
@@ -64,11 +65,8 @@ export function QuoteDialog({ topic, post, unsent, onClose }: QuoteDialogProps) 
         </>
       )}
     >
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          send();
-        }}
+      <Form
+        onSubmit={() => send()}
         onKeyDown={(event) => {
           if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
           event.preventDefault();
@@ -127,7 +125,7 @@ export function QuoteDialog({ topic, post, unsent, onClose }: QuoteDialogProps) 
               ? t.quote.readByMembers
               : t.publicComposer}
         </p>
-      </form>
+      </Form>
       {unsent?.error == null ? null : (
         <ErrorNotice
           error={unsent.error}

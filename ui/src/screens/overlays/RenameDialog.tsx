@@ -1,9 +1,9 @@
 // Gives a topic or a person a name for the user alone.
 import { useState } from "react";
-import { Button } from "../../components/Button";
+import { Button, LinkButton } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { Field } from "../../components/Field";
-import { isComposing } from "../../components/focus";
+import { onEnter } from "../../components/focus";
 import { ErrorNotice } from "../../components/Notice";
 import { isolated, nameOf, originalTitleOf, profileNameOf, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
@@ -96,18 +96,12 @@ function RenameDialog({ current, original, reason, save, onClose }: RenameProps)
         onFocus={(event) => {
           event.target.select();
         }}
-        onKeyDown={(event) => {
-          if (event.key !== "Enter" || isComposing(event.nativeEvent)) return;
-          event.preventDefault();
-          submit();
-        }}
+        onKeyDown={onEnter(submit)}
       />
       {original === null ? null : (
         <p className="label-row dialog-remark">
           <span className="help grow">{t.frame.originalName(isolated(original))}</span>
-          <button type="button" className="link" onClick={() => void rename("")}>
-            {p.reset}
-          </button>
+          <LinkButton onClick={() => void rename("")}>{p.reset}</LinkButton>
         </p>
       )}
       {error === null ? null : <ErrorNotice error={error} title={p.failed} />}

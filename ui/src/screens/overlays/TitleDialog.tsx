@@ -2,7 +2,7 @@
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { Field } from "../../components/Field";
-import { isComposing } from "../../components/focus";
+import { onEnter } from "../../components/focus";
 import { ErrorNotice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
 import { isolated, originalTitleOf, titleOf } from "../../domain/names";
@@ -37,14 +37,11 @@ export function TitleDialog({ topic, onClose }: { topic: TopicView; onClose: () 
       title={p.edit}
       isUnsaved={title.isChanged || description.isChanged}
       onClose={onClose}
-      footer={(leave) => (
-        <>
-          <Button onClick={leave}>{t.cancel}</Button>
-          <Button look="main" aria-busy={isBusy} onClick={() => void ask(save)}>
-            {t.save}
-          </Button>
-        </>
-      )}
+      action={
+        <Button look="main" aria-busy={isBusy} onClick={() => void ask(save)}>
+          {t.save}
+        </Button>
+      }
     >
       <Field
         data-first-focus
@@ -53,11 +50,7 @@ export function TitleDialog({ topic, onClose }: { topic: TopicView; onClose: () 
         help={original === null ? p.help : p.helpWithNickname(isolated(titleOf(topic)))}
         value={title.value}
         onText={title.set}
-        onKeyDown={(event) => {
-          if (event.key !== "Enter" || isComposing(event.nativeEvent)) return;
-          event.preventDefault();
-          void ask(save);
-        }}
+        onKeyDown={onEnter(() => void ask(save))}
       />
       <div className="field">
         <label className="setting-label" htmlFor="topic-description">

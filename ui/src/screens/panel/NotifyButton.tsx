@@ -38,9 +38,7 @@ export function NotifyButton({ topic }: { topic: TopicView }) {
   return (
     <>
       {isPhone ? (
-        <IconButton label={label} {...opener}>
-          <Icon size={18} strokeWidth={1.75} />
-        </IconButton>
+        <IconButton icon={Icon} label={label} {...opener} />
       ) : (
         <Button icon={<Icon size={14} strokeWidth={2} aria-hidden="true" />} {...opener}>
           {label}

@@ -1,4 +1,5 @@
 // In the panel of a private topic: its description, who set that and the title, and an admin's way to change both.
+import { LinkButton } from "../../components/Button";
 import { PostText } from "../../components/post/PostText";
 import { takesInvites } from "../../domain/groups";
 import { isolated, nameOf } from "../../domain/names";
@@ -26,15 +27,13 @@ export function SharedTexts({ topic }: { topic: TopicView }) {
       )}
       {title === undefined ? null : <p className="help">{p.titleBy(isolated(nameOf(title.by)))}</p>}
       {canEdit ? (
-        <button
-          type="button"
-          className="link"
+        <LinkButton
           onClick={() => {
             useView.getState().setOverlay({ kind: "title", topic: id });
           }}
         >
           {p.edit}
-        </button>
+        </LinkButton>
       ) : null}
     </section>
   );

@@ -102,9 +102,7 @@ export function TopicPanel({ topic, own, onClose }: TopicPanelProps) {
   }
   return (
     <>
-      <IconButton className="panel-close" label={t.close} onClick={onClose}>
-        <X size={18} strokeWidth={1.75} />
-      </IconButton>
+      <IconButton icon={X} className="panel-close" label={t.close} onClick={onClose} />
       <div className="panel-scroll">
         <div className="panel-identity">
           <PanelPicture topic={topic} size={72} />

@@ -1,7 +1,7 @@
 // What one can do about a person, at the foot of their card: one button for each.
 import { useState } from "react";
 import { MessageCircle, Volume2, VolumeX } from "lucide-react";
-import { Button } from "../../components/Button";
+import { Button, LinkButton } from "../../components/Button";
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { PersonView } from "../../ipc/bindings";
@@ -23,9 +23,7 @@ export function PersonActions({ person }: { person: PersonView }) {
       <span className="grow dialog-text">
         <span role="status">{isMuted ? t.person.isMuted : ""}</span>{" "}
         {isMuted ? (
-          <button type="button" className="link" onClick={() => void forgetFilesOf(author)}>
-            {t.files.forgetTheirs}
-          </button>
+          <LinkButton onClick={() => void forgetFilesOf(author)}>{t.files.forgetTheirs}</LinkButton>
         ) : null}
       </span>
       {person.is_unreachable === true ? null : (

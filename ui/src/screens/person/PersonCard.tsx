@@ -45,13 +45,13 @@ export function PersonCard({ author, onClose }: PersonCardProps) {
           )}
         </div>
         <IconButton
+          icon={Pencil}
+          isSmall
           label={t.frame.rename.do}
           onClick={() => {
             useView.getState().setOverlay({ kind: "rename-person", author: shown });
           }}
-        >
-          <Pencil size={16} strokeWidth={1.75} />
-        </IconButton>
+        />
       </div>
       {error === null ? null : <ErrorNotice error={error} title={t.person.notRead} />}
       {person === null ? null : (
@@ -82,9 +82,12 @@ export function PersonCard({ author, onClose }: PersonCardProps) {
       <Details>
         <p className="key-line">
           <span className="key">{shortNpub(author.npub)}</span>
-          <IconButton label={t.copyKey} onClick={() => void copyText(author.npub)}>
-            <Copy size={16} strokeWidth={1.75} />
-          </IconButton>
+          <IconButton
+            icon={Copy}
+            isSmall
+            label={t.copyKey}
+            onClick={() => void copyText(author.npub)}
+          />
         </p>
       </Details>
     </Dialog>

@@ -1,6 +1,6 @@
 // Who came, left and changed what: the log of a private topic in plain sentences, newest first.
 import { useState } from "react";
-import { Button } from "../../components/Button";
+import { Button, LinkButton } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { Told } from "../../components/Told";
 import { departures, isFounding } from "../../domain/changes";
@@ -50,15 +50,13 @@ export function ChangesDialog({ topic, onClose }: { topic: string; onClose: () =
         })}
       </ol>
       {entries.length > limit ? (
-        <button
-          type="button"
-          className="link"
+        <LinkButton
           onClick={() => {
             setLimit(limit + SHOWN);
           }}
         >
           {t.showMore}
-        </button>
+        </LinkButton>
       ) : null}
     </Dialog>
   );

@@ -6,7 +6,7 @@ import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { Fact } from "../../components/Fact";
 import { Field } from "../../components/Field";
-import { isComposing } from "../../components/focus";
+import { onEnter } from "../../components/focus";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
 import { isolated, nameOf } from "../../domain/names";
@@ -88,11 +88,7 @@ export function ConfirmKeyDialog({ request: { topic_id: topic, person }, onClose
           setWords(text);
           forget();
         }}
-        onKeyDown={(event) => {
-          if (event.key !== "Enter" || isComposing(event.nativeEvent)) return;
-          event.preventDefault();
-          confirm();
-        }}
+        onKeyDown={onEnter(() => confirm())}
       />
       {error === null ? null : <ErrorNotice error={error} />}
     </Dialog>

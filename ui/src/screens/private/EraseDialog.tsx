@@ -40,20 +40,16 @@ export function EraseDialog({ topic, onClose }: { topic: TopicView; onClose: () 
       isNarrow
       title={<LockedTitle text={p.title(name)} name={titleOf(topic)} />}
       onClose={onClose}
-      footer={
-        <>
-          <Button data-first-focus onClick={onClose}>
-            {t.cancel}
-          </Button>
-          <Button
-            look="danger"
-            disabled={isOwner === null || onlyHere === null}
-            aria-busy={isBusy}
-            onClick={() => void ask(erase)}
-          >
-            {p.do}
-          </Button>
-        </>
+      startsOnCancel
+      action={
+        <Button
+          look="danger"
+          disabled={isOwner === null || onlyHere === null}
+          aria-busy={isBusy}
+          onClick={() => void ask(erase)}
+        >
+          {p.do}
+        </Button>
       }
     >
       <p className="dialog-text">{p.text}</p>

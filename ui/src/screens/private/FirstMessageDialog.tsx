@@ -32,14 +32,11 @@ export function FirstMessageDialog({
       title={t.conversation.writeToPerson(name)}
       isUnsaved={!isEmpty}
       onClose={onClose}
-      footer={(leave) => (
-        <>
-          <Button onClick={leave}>{t.cancel}</Button>
-          <Button look="main" disabled={isEmpty} aria-busy={isBusy} onClick={send}>
-            {t.post}
-          </Button>
-        </>
-      )}
+      action={
+        <Button look="main" disabled={isEmpty} aria-busy={isBusy} onClick={send}>
+          {t.post}
+        </Button>
+      }
     >
       <textarea
         className="input quote-words"

@@ -113,15 +113,11 @@ export function UndoMoveDialog({ topic, onClose }: MoveProps) {
       isNarrow
       title={p.title}
       onClose={onClose}
-      footer={
-        <>
-          <Button data-first-focus onClick={onClose}>
-            {t.cancel}
-          </Button>
-          <Button aria-busy={isBusy} onClick={() => void ask(undo)}>
-            {p.link}
-          </Button>
-        </>
+      startsOnCancel
+      action={
+        <Button aria-busy={isBusy} onClick={() => void ask(undo)}>
+          {p.link}
+        </Button>
       }
     >
       <ul className="facts-list">

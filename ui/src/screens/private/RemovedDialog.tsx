@@ -1,7 +1,7 @@
 // After a removal: whether a member has heard of it, and which devices have the new key, tied by one
 // thread. It can be closed at once.
 import { useCallback, useEffect, useRef, useState } from "react";
-import { Button } from "../../components/Button";
+import { Button, LinkButton } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { Notice } from "../../components/Notice";
 import { StatusIcon } from "../../components/signs/StatusIcon";
@@ -114,15 +114,13 @@ export function RemovedDialog({ topic, id, ended, onClose }: RemovedProps) {
             : p.invitesEnded(ended.length)}
           <p className="notice-text">
             {p.needNew}{" "}
-            <button
-              type="button"
-              className="link"
+            <LinkButton
               onClick={() => {
                 useView.getState().setOverlay({ kind: "invite", topic: topic.id });
               }}
             >
               {p.newInvite}
-            </button>
+            </LinkButton>
           </p>
         </Notice>
       )}

@@ -19,22 +19,18 @@ export function ThroughPublicDialog({ person, text, onClose }: ThroughPublicProp
       isNarrow
       title={p.title}
       onClose={onClose}
-      footer={
-        <>
-          <Button data-first-focus onClick={onClose}>
-            {t.cancel}
-          </Button>
-          <Button
-            look="danger"
-            aria-busy={isBusy}
-            onClick={({ detail }) => {
-              // The second half of a double click is no answer.
-              if (detail <= 1) void ask(() => talkThroughPublic(person, text));
-            }}
-          >
-            {p.send}
-          </Button>
-        </>
+      startsOnCancel
+      action={
+        <Button
+          look="danger"
+          aria-busy={isBusy}
+          onClick={({ detail }) => {
+            // The second half of a double click is no answer.
+            if (detail <= 1) void ask(() => talkThroughPublic(person, text));
+          }}
+        >
+          {p.send}
+        </Button>
       }
     >
       <p className="dialog-text">{p.risk(isolated(nameOf(person)))}</p>

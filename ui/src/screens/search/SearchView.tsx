@@ -3,7 +3,7 @@
 import { memo, useEffect, useRef } from "react";
 import { Search, X } from "lucide-react";
 import { Avatar } from "../../components/Avatar";
-import { Button, IconButton } from "../../components/Button";
+import { Button, IconButton, Scope } from "../../components/Button";
 import { isComposing } from "../../components/focus";
 import { Name } from "../../components/Name";
 import { ErrorNotice } from "../../components/Notice";
@@ -90,49 +90,36 @@ export function SearchView() {
           />
           {search.text === "" ? null : (
             <IconButton
+              icon={X}
+              isSmall
               label={t.clear}
               onClick={() => {
                 search.setText("");
                 field.current?.focus();
               }}
-            >
-              <X size={16} strokeWidth={1.75} />
-            </IconButton>
+            />
           )}
         </div>
         {isPhone ? null : (
           <IconButton
+            icon={X}
             label={t.close}
             onClick={() => {
               useView.getState().backToTopic();
             }}
-          >
-            <X size={18} strokeWidth={1.75} />
-          </IconButton>
+          />
         )}
       </div>
       <NodeNotice />
       <div className="search-scopes" role="group" aria-label={t.search}>
-        <Scope
-          name={t.allTopics}
-          isOn={search.topic === null}
-          onChoose={() => {
-            search.setTopic(null);
-          }}
-        />
+        <Scope isOn={search.topic === null} onChoose={() => search.setTopic(null)}>
+          {t.allTopics}
+        </Scope>
         {here === null ? null : (
-          <Scope
-            name={
-              <>
-                {hereTopic === undefined ? null : <TopicIcon topic={hereTopic} size={14} />}
-                <bdi>{hereName}</bdi>
-              </>
-            }
-            isOn={search.topic === here}
-            onChoose={() => {
-              search.setTopic(here);
-            }}
-          />
+          <Scope isOn={search.topic === here} onChoose={() => search.setTopic(here)}>
+            {hereTopic === undefined ? null : <TopicIcon topic={hereTopic} size={14} />}
+            <bdi>{hereName}</bdi>
+          </Scope>
         )}
       </div>
       {search.error === null ? null : <ErrorNotice error={search.error} />}
@@ -169,16 +156,6 @@ export function SearchView() {
         </div>
       )}
     </section>
-  );
-}
-
-type ScopeProps = { name: React.ReactNode; isOn: boolean; onChoose: () => void };
-
-function Scope({ name, isOn, onChoose }: ScopeProps) {
-  return (
-    <button type="button" className="scope" aria-pressed={isOn} onClick={onChoose}>
-      {name}
-    </button>
   );
 }
 

@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from "react";
 import { CalendarClock } from "lucide-react";
 import { Button } from "../../components/Button";
 import { FileField } from "../../components/FileField";
+import { Form } from "../../components/Form";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
 import { isolated } from "../../domain/names";
@@ -130,11 +131,10 @@ function SwitchOn({ onEnd }: { onEnd: () => void }) {
     form.current?.scrollIntoView({ block: "nearest" });
   }, []);
   return (
-    <form
+    <Form
       ref={form}
       className="backup-form"
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={() => {
         if (isRepeated()) void ask(switchOn);
       }}
     >
@@ -155,6 +155,6 @@ function SwitchOn({ onEnd }: { onEnd: () => void }) {
         </Button>
         <Button onClick={onEnd}>{t.cancel}</Button>
       </div>
-    </form>
+    </Form>
   );
 }

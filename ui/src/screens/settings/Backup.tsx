@@ -3,6 +3,7 @@ import { useState } from "react";
 import { Archive } from "lucide-react";
 import { Button } from "../../components/Button";
 import { FileField } from "../../components/FileField";
+import { Form } from "../../components/Form";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { Tick } from "../../components/Tick";
 import { useAsking } from "../../components/useAsking";
@@ -154,10 +155,9 @@ function MakeBackup({ suggested, onEnd }: MakeBackupProps) {
     if (failed === null || failed.code === "interrupted") onEnd();
   };
   return (
-    <form
+    <Form
       className="backup-form"
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={() => {
         if (!isBusy) void make();
       }}
     >
@@ -191,6 +191,6 @@ function MakeBackup({ suggested, onEnd }: MakeBackupProps) {
         </Button>
         {isBusy ? <Working progress={progress} /> : null}
       </div>
-    </form>
+    </Form>
   );
 }

@@ -2,6 +2,7 @@
 import { useState } from "react";
 import { Button } from "../../components/Button";
 import { FileField } from "../../components/FileField";
+import { Form } from "../../components/Form";
 import { ErrorNotice } from "../../components/Notice";
 import { SecretField } from "../../components/SecretField";
 import { useAsking } from "../../components/useAsking";
@@ -74,10 +75,9 @@ function CheckForm({ suggested, onEnd }: CheckFormProps) {
     if (failed?.code === "interrupted") onEnd(null);
   };
   return (
-    <form
+    <Form
       className="backup-form"
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={() => {
         if (!isBusy) void check();
       }}
     >
@@ -106,6 +106,6 @@ function CheckForm({ suggested, onEnd }: CheckFormProps) {
         </Button>
         {isBusy ? <Working progress={progress} /> : null}
       </div>
-    </form>
+    </Form>
   );
 }

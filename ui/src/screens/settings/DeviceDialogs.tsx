@@ -5,7 +5,7 @@ import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { Fact } from "../../components/Fact";
 import { Field } from "../../components/Field";
-import { isComposing, moveFocus } from "../../components/focus";
+import { moveFocus, onEnter } from "../../components/focus";
 import { LossQuestions } from "../../components/LossQuestions";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
@@ -63,11 +63,7 @@ export function RenameDeviceDialog({ peer, onClose }: DeviceProps) {
         onFocus={(event) => {
           event.target.select();
         }}
-        onKeyDown={(event) => {
-          if (event.key !== "Enter" || isComposing(event.nativeEvent)) return;
-          event.preventDefault();
-          void rename();
-        }}
+        onKeyDown={onEnter(() => void rename())}
       />
       {error === null ? null : <ErrorNotice error={error} title={p.failed} />}
     </Dialog>

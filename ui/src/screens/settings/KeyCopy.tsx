@@ -3,6 +3,7 @@ import { useState } from "react";
 import { Copy } from "lucide-react";
 import { Button } from "../../components/Button";
 import { copyText } from "../../components/clipboard";
+import { Form } from "../../components/Form";
 import { ErrorNotice } from "../../components/Notice";
 import { NewPassphrase } from "../../components/SecretField";
 import { useAsking } from "../../components/useAsking";
@@ -20,13 +21,7 @@ export function KeyCopy() {
     setPassphrase("");
   };
   return (
-    <form
-      className="setting"
-      onSubmit={(event) => {
-        event.preventDefault();
-        void ask(make);
-      }}
-    >
+    <Form className="setting" onSubmit={() => void ask(make)}>
       <h3 className="setting-label">{t.keyCopy}</h3>
       <p className="help">{t.keyCopyHelp}</p>
       {sealed === null ? (
@@ -59,6 +54,6 @@ export function KeyCopy() {
         </>
       )}
       {error === null || isWeak ? null : <ErrorNotice error={error} />}
-    </form>
+    </Form>
   );
 }

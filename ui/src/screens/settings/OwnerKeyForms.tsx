@@ -2,6 +2,7 @@
 import { useEffect, useId, useState } from "react";
 import { Button } from "../../components/Button";
 import { FileField } from "../../components/FileField";
+import { Form } from "../../components/Form";
 import { ErrorNotice } from "../../components/Notice";
 import { SecretField } from "../../components/SecretField";
 import { useAsking } from "../../components/useAsking";
@@ -30,10 +31,9 @@ export function MoveOwnerKey({ topic, onEnd }: FormProps) {
     onEnd();
   };
   return (
-    <form
+    <Form
       className="backup-form"
-      onSubmit={(event) => {
-        event.preventDefault();
+      onSubmit={() => {
         if (isRepeated()) void ask(move);
       }}
     >
@@ -55,7 +55,7 @@ export function MoveOwnerKey({ topic, onEnd }: FormProps) {
         </Button>
         <Button onClick={onEnd}>{t.cancel}</Button>
       </div>
-    </form>
+    </Form>
   );
 }
 

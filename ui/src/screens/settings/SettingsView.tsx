@@ -93,11 +93,7 @@ export function SettingsView({ own, status }: { own: AuthorView; status: StatusV
       <header className="head">
         {hasList ? null : <BackToList />}
         <h1 className="heading grow">{hasList ? t.settings : titleOfGroup(group, t)}</h1>
-        {isPhone ? null : (
-          <IconButton label={t.close} onClick={backToTopic}>
-            <X size={18} strokeWidth={1.75} />
-          </IconButton>
-        )}
+        {isPhone ? null : <IconButton icon={X} label={t.close} onClick={backToTopic} />}
       </header>
       {hasList ? (
         <nav className="settings-groups" aria-label={t.settingsGroups}>

@@ -4,6 +4,7 @@ import { Archive, KeyRound, Trash2, Users } from "lucide-react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { Fact } from "../../components/Fact";
+import { Form } from "../../components/Form";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { SecretField } from "../../components/SecretField";
 import { useAsking } from "../../components/useAsking";
@@ -80,12 +81,7 @@ export function PairAgainDialog({ onClose }: { onClose: () => void }) {
         </>
       }
     >
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          void pair();
-        }}
-      >
+      <Form onSubmit={() => void pair()}>
         <SecretField
           data-first-focus
           label={t.devices.otherTicket}
@@ -96,7 +92,7 @@ export function PairAgainDialog({ onClose }: { onClose: () => void }) {
             forget();
           }}
         />
-      </form>
+      </Form>
       {isBusy ? <PairingWords /> : null}
       <p className="dialog-text dialog-remark">{p.keeps}</p>
       {error === null ? null : (
@@ -133,20 +129,16 @@ export function EraseProfileDialog({ onClose }: { onClose: () => void }) {
     <Dialog
       title={p.title}
       onClose={onClose}
-      footer={
-        <>
-          <Button data-first-focus onClick={onClose}>
-            {t.cancel}
-          </Button>
-          <Button
-            look="danger"
-            disabled={atStake === null || !isCounted || !isSure}
-            aria-busy={isBusy}
-            onClick={() => void ask(useApp.getState().erase)}
-          >
-            {p.do}
-          </Button>
-        </>
+      startsOnCancel
+      action={
+        <Button
+          look="danger"
+          disabled={atStake === null || !isCounted || !isSure}
+          aria-busy={isBusy}
+          onClick={() => void ask(useApp.getState().erase)}
+        >
+          {p.do}
+        </Button>
       }
     >
       <ul className="facts-list">

@@ -6,6 +6,7 @@ import { Button } from "../../components/Button";
 import { copyText } from "../../components/clipboard";
 import { Details } from "../../components/Details";
 import { Field } from "../../components/Field";
+import { Form } from "../../components/Form";
 import { Name, NameKey } from "../../components/Name";
 import { ErrorNotice } from "../../components/Notice";
 import { useRead } from "../../components/useRead";
@@ -69,13 +70,7 @@ export function You({ own }: { own: AuthorView }) {
   };
   return (
     <Group title={t.groups.you}>
-      <form
-        className="you"
-        onSubmit={(event) => {
-          event.preventDefault();
-          void save();
-        }}
-      >
+      <Form className="you" onSubmit={() => void save()}>
         <Avatar pubkey={own.pubkey} size={48} />
         <div className="grow">
           <Field
@@ -116,7 +111,7 @@ export function You({ own }: { own: AuthorView }) {
             {t.save}
           </Button>
         </div>
-      </form>
+      </Form>
       <div className="setting">
         <h3 className="setting-label">{t.files.photo.title}</h3>
         <p className="help">{t.files.photo.help}</p>

@@ -1,5 +1,6 @@
 // Reminds of keys that no backup has, once somebody else depends on them. Only the window can make a backup.
 import { ArchiveRestore } from "lucide-react";
+import { LinkButton } from "../../components/Button";
 import { usePoll } from "../../components/usePoll";
 import { commandLine } from "../../domain/command";
 import { useText } from "../../i18n";
@@ -43,14 +44,8 @@ export function BackupReminder() {
           </p>
         )}
         <div className="reminder-links">
-          {ipc.isBrowser() ? null : (
-            <button type="button" className="link" onClick={setUp}>
-              {p.setUp}
-            </button>
-          )}
-          <button type="button" className="link" onClick={putOff}>
-            {p.putOff}
-          </button>
+          {ipc.isBrowser() ? null : <LinkButton onClick={setUp}>{p.setUp}</LinkButton>}
+          <LinkButton onClick={putOff}>{p.putOff}</LinkButton>
         </div>
       </div>
     </div>

@@ -1,5 +1,6 @@
 // Below the topic list: what the user must not forget before they close the lid.
-import { HardDrive, Hourglass, KeyRound, TriangleAlert } from "lucide-react";
+import type { ReactNode } from "react";
+import { HardDrive, Hourglass, KeyRound, TriangleAlert, type LucideIcon } from "lucide-react";
 import { usePoll } from "../../components/usePoll";
 import { urgentSteps } from "../../domain/checklist";
 import { isolated, nameOf } from "../../domain/names";
@@ -18,8 +19,6 @@ import { BackupReminder } from "./BackupReminder";
 const ASK_MS = 5000;
 /** A member who is connected hears at once. */
 const ASK_SOON_MS = 1000;
-
-const ICON = { size: 16, strokeWidth: 1.75, "aria-hidden": true } as const;
 
 export function Reminders() {
   const t = useText();
@@ -45,28 +44,14 @@ export function Reminders() {
   return (
     <div className="reminders" aria-live="polite">
       {aboutDevices === null ? null : (
-        <button
-          type="button"
-          className="reminder"
-          onClick={() => {
-            useView.getState().openSettings("devices");
-          }}
-        >
-          <TriangleAlert {...ICON} />
+        <Reminder icon={TriangleAlert} onClick={() => useView.getState().openSettings("devices")}>
           {aboutDevices}
-        </button>
+        </Reminder>
       )}
       {first === undefined ? null : (
-        <button
-          type="button"
-          className="reminder"
-          onClick={() => {
-            useView.getState().openTopic(first.topic_id);
-          }}
-        >
-          <Hourglass {...ICON} />
+        <Reminder icon={Hourglass} onClick={() => useView.getState().openTopic(first.topic_id)}>
           {t.private.heard.sign(isolated(title || first.topic), waiting.length - 1)}
-        </button>
+        </Reminder>
       )}
       <TopicWarnings />
       <KeyReminder />
@@ -84,16 +69,9 @@ function TopicWarnings() {
   const request = useUndelivered((store) => store.requests[0]);
   const { sign } = request?.waits_for_safe_topic === true ? moves.requestWaits : p.sent;
   const warning = (topic: string, text: string) => (
-    <button
-      type="button"
-      className="reminder"
-      onClick={() => {
-        useView.getState().openTopic(topic);
-      }}
-    >
-      <TriangleAlert {...ICON} />
+    <Reminder icon={TriangleAlert} onClick={() => useView.getState().openTopic(topic)}>
       {text}
-    </button>
+    </Reminder>
   );
   return (
     <>
@@ -109,16 +87,12 @@ function KeyReminder() {
   const request = useKeyRequests((store) => store.requests[0]);
   if (request === undefined) return null;
   return (
-    <button
-      type="button"
-      className="reminder"
-      onClick={() => {
-        useView.getState().setOverlay({ kind: "confirm-key", request });
-      }}
+    <Reminder
+      icon={KeyRound}
+      onClick={() => useView.getState().setOverlay({ kind: "confirm-key", request })}
     >
-      <KeyRound {...ICON} />
       {p.sign(isolated(nameOf(request.person)), isolated(request.topic))}
-    </button>
+    </Reminder>
   );
 }
 
@@ -128,17 +102,21 @@ function RoomReminder() {
   if (usage === null) return null;
   if (!usage.is_paused && !usage.is_nearly_full && !usage.has_last_copies_at_risk) return null;
   return (
-    <button
-      type="button"
-      className="reminder"
-      onClick={() => {
-        useView.getState().openSettings("files");
-      }}
-    >
-      <HardDrive {...ICON} />
+    <Reminder icon={HardDrive} onClick={() => useView.getState().openSettings("files")}>
       {usage.ceiling_bytes === null
         ? t.pausedSign
         : t.nearlyFullSign(sizeOf(usage.bytes), sizeOf(usage.ceiling_bytes))}
+    </Reminder>
+  );
+}
+
+type ReminderProps = { icon: LucideIcon; onClick: () => void; children: ReactNode };
+
+function Reminder({ icon: Icon, onClick, children }: ReminderProps) {
+  return (
+    <button type="button" className="reminder" onClick={onClick}>
+      <Icon size={16} strokeWidth={1.75} aria-hidden="true" />
+      {children}
     </button>
   );
 }

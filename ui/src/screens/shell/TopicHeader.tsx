@@ -30,8 +30,6 @@ import { ListButton } from "./ListButton";
 import { headerMenu } from "./topicMenu";
 import { WhoIsOnline } from "./Whereabouts";
 
-const TOOL = { size: 18, strokeWidth: 1.75 } as const;
-
 const kindOf = ({ talk }: TopicView, t: Text) =>
   talk === undefined ? t.private.title : t.inbox.directMessage;
 
@@ -71,9 +69,12 @@ export function TopicHeader({ topic }: { topic: TopicView }) {
       <SearchButton topic={topic.id} />
       {isPhone ? null : <More topic={topic} />}
       {isPhone && tab !== "connection" ? null : (
-        <IconButton label={panelName(tab, isEntry, t)} isOn={isPanelOpen} onClick={togglePanel}>
-          <PanelRight {...TOOL} />
-        </IconButton>
+        <IconButton
+          icon={PanelRight}
+          label={panelName(tab, isEntry, t)}
+          isOn={isPanelOpen}
+          onClick={togglePanel}
+        />
       )}
     </header>
   );
@@ -90,28 +91,24 @@ export function LeftHeader({ topic, onGallery }: { topic: TopicView; onGallery: 
       <ListButton />
       {isAtEntries ? <BackToPosts /> : null}
       <Title topic={topic} remark={isAtEntries ? t.entriesTab : kindOf(topic, t)} />
-      <IconButton label={t.files.title} onClick={onGallery}>
-        <Images {...TOOL} />
-      </IconButton>
+      <IconButton icon={Images} label={t.files.title} onClick={onGallery} />
       {isBrowser() ? null : (
         <IconButton
+          icon={FolderDown}
           label={t.export.do}
           onClick={() => {
             useView.getState().setOverlay({ kind: "export", topic: id });
           }}
-        >
-          <FolderDown {...TOOL} />
-        </IconButton>
+        />
       )}
       {hasEntries && !isAtEntries ? (
         <IconButton
+          icon={TableProperties}
           label={t.entriesTab}
           onClick={() => {
             useView.getState().openTab("entries");
           }}
-        >
-          <TableProperties {...TOOL} />
-        </IconButton>
+        />
       ) : null}
       <SearchButton topic={id} />
     </header>
@@ -123,14 +120,13 @@ function BackToPosts() {
   const t = useText();
   return useIsPhone() ? null : (
     <IconButton
+      icon={ArrowLeft}
       className="head-back"
       label={t.frame.backToPosts}
       onClick={() => {
         useView.getState().openTab("timeline");
       }}
-    >
-      <ArrowLeft {...TOOL} />
-    </IconButton>
+    />
   );
 }
 
@@ -174,14 +170,13 @@ function SearchButton({ topic }: { topic: string }) {
   const t = useText();
   return (
     <IconButton
+      icon={Search}
       label={t.searchHere}
       onClick={() => {
         useSearch.getState().setTopic(topic);
         useView.getState().openSearch();
       }}
-    >
-      <Search {...TOOL} />
-    </IconButton>
+    />
   );
 }
 
@@ -191,15 +186,14 @@ export function More({ topic }: { topic: TopicView }) {
   return (
     <div className="anchor">
       <IconButton
+        icon={Ellipsis}
         label={t.more}
         aria-haspopup="menu"
         aria-expanded={isOpen}
         onClick={() => {
           setOpen(!isOpen);
         }}
-      >
-        <Ellipsis {...TOOL} />
-      </IconButton>
+      />
       {isOpen ? (
         <Menu
           label={t.more}

@@ -50,26 +50,24 @@ export function TopicList({ own }: { own: AuthorView }) {
               <NetworkWord />
             </div>
             <IconButton
+              icon={Search}
               label={t.search}
               onClick={() => {
                 useSearch.getState().setTopic(null);
                 openSearch();
               }}
-            >
-              <Search size={18} strokeWidth={1.75} />
-            </IconButton>
+            />
           </>
         ) : (
           <span className="list-brand grow">kukuri</span>
         )}
         <IconButton
+          icon={SquarePen}
           label={t.start.pencil}
           onClick={() => {
             setOverlay({ kind: "pencil" });
           }}
-        >
-          <SquarePen size={18} strokeWidth={1.75} />
-        </IconButton>
+        />
       </div>
       {isPhone ? <NodeNotice /> : <Places />}
       <div
@@ -201,23 +199,21 @@ function Own({ own }: { own: AuthorView }) {
       </div>
       {ipc.can("web.add") ? (
         <IconButton
+          icon={Smartphone}
           className="list-phone"
           label={t.browsers.title}
           onClick={() => {
             setOverlay({ kind: "browsers" });
           }}
-        >
-          <Smartphone size={18} strokeWidth={1.75} />
-        </IconButton>
+        />
       ) : null}
       <IconButton
+        icon={Settings}
         label={t.settings}
         onClick={() => {
           openSettings();
         }}
-      >
-        <Settings size={18} strokeWidth={1.75} />
-      </IconButton>
+      />
     </div>
   );
 }

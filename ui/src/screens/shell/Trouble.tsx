@@ -1,5 +1,6 @@
 // Above the composer: what keeps posts from coming or going, if anything does.
 import { TriangleAlert } from "lucide-react";
+import { LinkButton } from "../../components/Button";
 import { clock } from "../../domain/time";
 import { useLanguage, useText, type Text } from "../../i18n";
 import type { Language, TopicView } from "../../ipc/bindings";
@@ -17,15 +18,13 @@ export function Trouble({ topic }: { topic: TopicView }) {
         <p className="trouble">
           <TriangleAlert size={14} strokeWidth={2} aria-hidden="true" />
           <span>{sentence}</span>
-          <button
-            type="button"
-            className="link"
+          <LinkButton
             onClick={() => {
               useView.getState().openTab("connection");
             }}
           >
             {t.why}
-          </button>
+          </LinkButton>
         </p>
       )}
     </div>

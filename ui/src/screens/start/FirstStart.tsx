@@ -15,6 +15,7 @@ import { Button } from "../../components/Button";
 import { isComposing } from "../../components/focus";
 import { Details } from "../../components/Details";
 import { Field } from "../../components/Field";
+import { Form } from "../../components/Form";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { onPastedSecret } from "../../components/onPastedSecret";
 import { SecretNotice } from "../../components/SecretNotice";
@@ -146,13 +147,7 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
       </aside>
       <main className="first-main">
         <Switches />
-        <form
-          className="first-form"
-          onSubmit={(event) => {
-            event.preventDefault();
-            void submit();
-          }}
-        >
+        <Form className="first-form" onSubmit={() => void submit()}>
           <h1 className="display">{ipc.isBrowser() ? t.browsers.first.title : t.howToBegin}</h1>
           <p className="first-about">{t.whatItIs}</p>
           {ipc.isBrowser() ? (
@@ -279,7 +274,7 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
             </Button>
             <p className="first-remark">{t.unreviewed}</p>
           </div>
-        </form>
+        </Form>
       </main>
     </div>
   );

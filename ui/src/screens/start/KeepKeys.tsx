@@ -4,6 +4,7 @@ import { KeyRound } from "lucide-react";
 import { Button } from "../../components/Button";
 import { copyText } from "../../components/clipboard";
 import { focusAfterPress } from "../../components/focus";
+import { Form } from "../../components/Form";
 import { ErrorNotice } from "../../components/Notice";
 import { NewPassphrase } from "../../components/SecretField";
 import { useText } from "../../i18n";
@@ -50,14 +51,7 @@ export function KeepKeys({ error, passphraseFile }: { error: AppError; passphras
   return (
     <main className="blocked">
       <Switches />
-      <form
-        ref={form}
-        className="blocked-card keep-keys"
-        onSubmit={(event) => {
-          event.preventDefault();
-          submit();
-        }}
-      >
+      <Form ref={form} className="blocked-card keep-keys" onSubmit={() => submit()}>
         <div className="keep-keys-why" role="alert">
           <KeyRound size={18} strokeWidth={1.75} aria-hidden="true" />
           <div className="grow">
@@ -100,7 +94,7 @@ export function KeepKeys({ error, passphraseFile }: { error: AppError; passphras
           </Button>
           <Button onClick={() => void copyText(detailsOf(error))}>{t.copyDetails}</Button>
         </div>
-      </form>
+      </Form>
     </main>
   );
 }

@@ -24,20 +24,16 @@ export function StartOver({ onClose }: { onClose: () => void }) {
     <Dialog
       title={p.title}
       onClose={onClose}
-      footer={
-        <>
-          <Button data-first-focus onClick={onClose}>
-            {t.cancel}
-          </Button>
-          <Button
-            look="danger"
-            disabled={!isSure}
-            aria-busy={isBusy}
-            onClick={() => void startOver()}
-          >
-            {p.do}
-          </Button>
-        </>
+      startsOnCancel
+      action={
+        <Button
+          look="danger"
+          disabled={!isSure}
+          aria-busy={isBusy}
+          onClick={() => void startOver()}
+        >
+          {p.do}
+        </Button>
       }
     >
       <ul className="facts-list">

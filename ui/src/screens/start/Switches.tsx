@@ -25,11 +25,10 @@ export function Switches() {
         <span>{t.languages[settings.language]}</span>
       </button>
       <IconButton
+        icon={Icon}
         label={`${t.theme}: ${t.themes[settings.theme]}`}
         onClick={() => void change({ theme: NEXT[settings.theme] })}
-      >
-        <Icon size={18} strokeWidth={1.75} />
-      </IconButton>
+      />
     </div>
   );
 }

@@ -3,6 +3,7 @@ import { useState } from "react";
 import { KeyRound } from "lucide-react";
 import { Button } from "../../components/Button";
 import { copyText } from "../../components/clipboard";
+import { Form } from "../../components/Form";
 import { ErrorNotice } from "../../components/Notice";
 import { SecretField } from "../../components/SecretField";
 import { useText } from "../../i18n";
@@ -27,10 +28,9 @@ export function Unlock({ error, vault, passphraseFile }: UnlockProps) {
   return (
     <main className="blocked">
       <Switches />
-      <form
+      <Form
         className="blocked-card"
-        onSubmit={(event) => {
-          event.preventDefault();
+        onSubmit={() => {
           if (typed !== "") void unlock(typed);
         }}
       >
@@ -69,7 +69,7 @@ export function Unlock({ error, vault, passphraseFile }: UnlockProps) {
           <Button onClick={() => void copyText(detailsOf(error))}>{t.copyDetails}</Button>
         </div>
         <ErrorWords error={error} />
-      </form>
+      </Form>
       {isForgotten ? (
         <StartOver
           onClose={() => {

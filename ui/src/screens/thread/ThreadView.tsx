@@ -118,9 +118,7 @@ export function ThreadView({ own, isBackShown, onClose }: ThreadProps) {
         {isPhone ? (
           <BackButton onBack={onClose} />
         ) : isBackShown ? (
-          <IconButton label={t.back} onClick={onClose}>
-            <ArrowLeft size={18} strokeWidth={1.75} />
-          </IconButton>
+          <IconButton icon={ArrowLeft} label={t.back} onClick={onClose} />
         ) : null}
         <h2 className="title">{t.thread}</h2>
         <span className="head-remark ellipsis grow">
@@ -132,11 +130,7 @@ export function ThreadView({ own, isBackShown, onClose }: ThreadProps) {
                 posts.length - 1,
               )}
         </span>
-        {isBackShown ? null : (
-          <IconButton label={t.close} onClick={onClose}>
-            <X size={18} strokeWidth={1.75} />
-          </IconButton>
-        )}
+        {isBackShown ? null : <IconButton icon={X} label={t.close} onClick={onClose} />}
       </header>
       {isPhone ? <NodeNotice /> : null}
       <div

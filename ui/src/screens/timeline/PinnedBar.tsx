@@ -42,15 +42,14 @@ export function PinnedBar({ topic }: { topic: string }) {
       {posts.length === 1 ? null : (
         <div className="anchor">
           <IconButton
+            icon={List}
             label={p.all}
             aria-haspopup="menu"
             aria-expanded={isListOpen}
             onClick={() => {
               setListOpen(!isListOpen);
             }}
-          >
-            <List size={18} strokeWidth={1.75} />
-          </IconButton>
+          />
           {isListOpen ? (
             <Menu
               label={p.all}

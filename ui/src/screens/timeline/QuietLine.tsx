@@ -1,5 +1,6 @@
 // A change of members between the posts. Enter, or a press, tells what changed.
 import { DoorOpen, Shield, UserMinus, UserPlus } from "lucide-react";
+import { LinkButton } from "../../components/Button";
 import { Told } from "../../components/Told";
 import { keysAfter, type Change } from "../../domain/changes";
 import { useLanguage, useText } from "../../i18n";
@@ -48,11 +49,7 @@ export function QuietLine({ topic, change, isActive, onActive }: QuietProps) {
     );
   };
   const isCounted = keys !== null && keys.have > 0;
-  const more = (
-    <button type="button" className="link" onClick={open}>
-      {t.private.whatChanged}
-    </button>
-  );
+  const more = <LinkButton onClick={open}>{t.private.whatChanged}</LinkButton>;
   return (
     <article
       className="quiet"
