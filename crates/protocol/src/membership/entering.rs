@@ -338,7 +338,12 @@ impl Membership {
                 && !self.events.contains_key(&attempt.join.id())
                 && self.member_secret(attempt.member()).is_some()
         });
+        // A `Join` that is dated too late for a kept invite admits nobody. The clock may be right by now.
+        let is_late = |join: &VerifiedEvent| {
+            ticket.appendix.maker.is_some() && has_ended(ticket.until, join.order().at())
+        };
         let earlier = earlier.map(|attempt| attempt.join.clone());
+        let earlier = earlier.filter(|join| !is_late(join));
         if self.is_in() && self.knows_invite(invite) {
             self.end_attempts();
         } else if let Some(join) = earlier.filter(|_| Safeguard::ReuseJoins.is_on()) {

@@ -195,7 +195,8 @@ impl Stored {
         let profile = &self.profile;
         for group in self.book.groups().await? {
             let id = group.group.local_id();
-            let standing = awaited_inviter(&group.records).map_or(Standing::Out, |_| Standing::Waiting);
+            let standing =
+                awaited_inviter(&group.records).map_or(Standing::Out, |_| Standing::Waiting);
             let roster = Roster::of_locked(profile.author, profile.peer_id, group, self.now());
             if roster.is_some_and(|roster| roster.standing == Standing::Out)
                 && let Some(topic) = topics.iter_mut().find(|topic| topic.id == id)

@@ -96,7 +96,12 @@ impl Day {
     }
 
     /// Takes a newcomer from her invite to her first message.
-    async fn admit(&mut self, aya: &mut Kukuri, new: &mut Kukuri, name: &str) -> anyhow::Result<()> {
+    async fn admit(
+        &mut self,
+        aya: &mut Kukuri,
+        new: &mut Kukuri,
+        name: &str,
+    ) -> anyhow::Result<()> {
         let file = aya.file(name);
         let invite = async |aya: &Kukuri| {
             run(aya, &["topic", "invite", TOPIC, "--output", &file]).await?;
@@ -111,7 +116,10 @@ impl Day {
             let said = new.run(&accept).await?;
             ensure!(said.code == Some(WAITING), "{said:?}");
             if new.is_up() {
-                return see(new, |it| it.joining.as_ref().is_some_and(|it| it.is_in_mailbox)).await;
+                return see(new, |it| {
+                    it.joining.as_ref().is_some_and(|it| it.is_in_mailbox)
+                })
+                .await;
             }
             ensure!(said.err.contains("you can stop kukuri"), "{said:?}");
             Ok(())
@@ -124,7 +132,11 @@ impl Day {
         let let_in = async |aya: &Kukuri| {
             let is_done = |topic: &TopicView| {
                 let mut news = topic.invite_news.iter().filter(|it| it.is_in_mailbox);
-                news.any(|it| it.admitted.iter().any(|it| it.name.as_deref() == Some(name)))
+                news.any(|it| {
+                    it.admitted
+                        .iter()
+                        .any(|it| it.name.as_deref() == Some(name))
+                })
             };
             catch_up(aya, is_done).await
         };
