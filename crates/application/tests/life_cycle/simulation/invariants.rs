@@ -200,10 +200,10 @@ impl Simulation {
             if post.is_err() && self.may_warn(device, id) {
                 continue;
             }
-            if post
-                .as_ref()
-                .is_err_and(|why| self.keeps_note_from_thief(device, id, why))
-            {
+            if post.as_ref().is_err_and(|why| {
+                self.keeps_note_from_thief(device, id, why)
+                    || self.refuses_ended_talk(device, id, why)
+            }) {
                 continue;
             }
             ensure!(4, post.is_ok(), "{device} cannot post to {title}: {post:?}");

@@ -1,5 +1,7 @@
 //! What is expected of talks. They come and go with the acts, so the model of topics does not know them.
 
+use kukuri_application::catalogue::problems::{Problem, TalkProblem};
+
 use super::*;
 use crate::model::Verdict;
 
@@ -91,6 +93,18 @@ impl Simulation {
             }
         }
         Ok(())
+    }
+
+    /// Whether a post was refused because its talk is over, and the device's log indeed serves no device of the other.
+    pub(super) fn refuses_ended_talk(&self, by: Device, id: TopicId, why: &Failure) -> bool {
+        let is_over = matches!(
+            why.problem.as_deref(),
+            Some(Problem::Talk(TalkProblem::TalkIsOver { .. }))
+        );
+        let roster = self.disks[&by].roster(id, &self.statements);
+        let peers = self.world.peers.iter();
+        let mut others = peers.filter(|(device, _)| device.person != by.person);
+        is_over && roster.is_some_and(|roster| !others.any(|(_, peer)| roster.serves(*peer)))
     }
 
     /// The talks with a person of which the device says that the other is there, and that nothing is amiss.
