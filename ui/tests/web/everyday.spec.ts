@@ -173,6 +173,7 @@ for (const [title, screen] of [
       await page.goto(ken.url + (await ken.pathOf(topic)));
       await page.locator("main .post-person").click();
       await expect(dialog(page)).toContainText(/You cannot message .Mika./);
+      await expect(dialog(page)).not.toContainText(topic);
       await expect(button(dialog(page), /^Message/)).toHaveCount(0);
     });
 

@@ -1,6 +1,6 @@
 //! Shows one person: their name and description, and the joined topics that they are in.
 //!
-//! A running node must never list a private topic from which it knows that the person was removed.
+//! A running node must never list a private topic from which it knows that the person or the user was removed.
 
 use kukuri_domain::{AuthorId, TopicId, TopicName};
 
@@ -45,8 +45,9 @@ impl Running {
     /// name there, or are connected as a neighbour.
     async fn is_in(&self, topic: &TopicHandle, author: AuthorId) -> Result<bool, Failure> {
         if let Some(group) = topic.group() {
-            let members = members::members(&group.roster().await?).members;
-            return Ok(members.iter().any(|member| member.author.pubkey == author));
+            let roster = group.roster().await?;
+            let members = members::members(&roster).members;
+            return Ok(roster.is_in && members.iter().any(|member| member.author.pubkey == author));
         }
         let store = &self.stored.store;
         if store.has_written_in(topic.keys().id, author).await? {
