@@ -17,6 +17,7 @@ mod login;
 mod media;
 mod names;
 mod notices;
+mod owning;
 mod phone_app;
 mod private;
 mod secrets;

@@ -9,7 +9,7 @@ use super::keep;
 
 const ENTER: &str = "\u{e007}";
 
-async fn kukuri(profile: &AppProfile, args: &[&str]) -> anyhow::Result<String> {
+pub(super) async fn kukuri(profile: &AppProfile, args: &[&str]) -> anyhow::Result<String> {
     let said = profile.kukuri(args)?.output().await?;
     ensure!(said.status.success(), "{said:?}");
     Ok(String::from_utf8(said.stdout)?)
@@ -41,7 +41,7 @@ async fn open(window: &Window, group: &str, name: &str) -> anyhow::Result<()> {
     Ok(window.find_by_path(&row).await?.click().await?)
 }
 
-async fn choose(window: &Window, item: &str) -> anyhow::Result<()> {
+pub(super) async fn choose(window: &Window, item: &str) -> anyhow::Result<()> {
     window
         .find(".head-topic [aria-haspopup=menu]")
         .await?
