@@ -255,12 +255,7 @@ impl App {
                     .flag
                     .is_some()
                     .then(|| logs::Writer::new(std::io::stderr));
-                Ok(logs::start(
-                    &place.home,
-                    &options,
-                    &place.settings.log,
-                    screen,
-                )?)
+                logs::start(&place.home, &options, &place.settings.log, screen)
             };
             let access = Access::open(&place, Need::LastingNode, &log).await?;
             if let Some(node) = access.own_node() {

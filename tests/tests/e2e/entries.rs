@@ -153,6 +153,7 @@ async fn all(node: &TestNode, topic: &TopicName) -> anyhow::Result<Vec<String>> 
     let mut query = EntryQuery {
         topic: topic.clone().into(),
         prefix: String::new(),
+        containing: String::new(),
         after: None,
         limit: 7,
     };

@@ -118,7 +118,7 @@ impl Engine {
         ticket: Ticket,
         naming: Naming,
     ) -> Result<TopicHandle, PrivateError> {
-        self.enter(ticket.group, naming, Command::Accept(ticket))
+        self.enter(ticket.group, naming, Command::Accept(Box::new(ticket)))
             .await
     }
 

@@ -36,7 +36,7 @@ impl Membership {
 
     pub(super) fn execute(&mut self, token: CommandToken, command: Command, now: Now) {
         let outcome = match command {
-            Command::Accept(ticket) => match self.accept(token, ticket) {
+            Command::Accept(ticket) => match self.accept(token, *ticket) {
                 Ok(()) => return,
                 Err(refused) => Err(refused),
             },
@@ -123,7 +123,7 @@ impl Membership {
         self.check_kept(now);
         self.acknowledge_outdated(now);
         let peers_max = if is_kept { 1 } else { TICKET_PEERS_MAX };
-        Ok(Done::Invited(Ticket {
+        Ok(Done::Invited(Box::new(Ticket {
             secret,
             group: self.group,
             name,
@@ -135,7 +135,7 @@ impl Membership {
                 maker: is_kept.then_some(self.me.device),
                 ..Appendix::default()
             },
-        }))
+        })))
     }
 
     /// Lists the peers through which a newcomer finds the topic: this device, this person's other

@@ -55,7 +55,11 @@ fn is_admitted(log: &Log, join: &Statement, invite: InviteKey) -> bool {
         return true;
     }
     // Any member can write a further `Invite` of the key, but only that of an admin counts.
-    let void = (ways.len() > 1).then(|| log.void()).unwrap_or_default();
+    let void = if ways.len() > 1 {
+        log.void()
+    } else {
+        Default::default()
+    };
     let is_confirmed = |way: &Statement| {
         log.statements().any(|one| {
             one.by() == way.by()

@@ -71,7 +71,7 @@ pub enum Command {
     },
     /// Join with an invite. Accepting the same invite again reuses the `Join`. A device that is
     /// already a member uses the invite only if it turns out to have been removed.
-    Accept(Ticket),
+    Accept(Box<Ticket>),
     /// Remove a person.
     Remove {
         /// The person.
@@ -159,7 +159,7 @@ pub enum Done {
     /// The change is stored, and is being sent to the others.
     Stored,
     /// The ticket. The driver adds the addresses of its peers.
-    Invited(Ticket),
+    Invited(Box<Ticket>),
     /// The owner key. The driver adds the addresses of its peers.
     OwnerKey(Box<OwnerKey>),
     /// The member key.

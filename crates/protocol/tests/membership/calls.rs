@@ -39,7 +39,7 @@ fn ticket(world: &mut World, by: usize) -> Ticket {
     let once = false;
     let until = world.now().unix.secs() + 7 * DAY_MS / 1_000;
     match world.command(by, Command::Invite { once, until }) {
-        Ok(Done::Invited(ticket)) => ticket,
+        Ok(Done::Invited(ticket)) => *ticket,
         other => panic!("{other:?}"),
     }
 }

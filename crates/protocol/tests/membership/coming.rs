@@ -128,7 +128,7 @@ fn an_invite_for_one_is_used_in_two_halves() {
 /// Gives a newcomer a ticket, and lets no time pass.
 fn begin_accepting(world: &mut World, node: usize, ticket: kukuri_domain::roster::Ticket) {
     world.start(node);
-    let command = Command::Accept(ticket);
+    let command = Command::Accept(Box::new(ticket));
     world.tell(node, Input::Command { token: 0, command });
 }
 

@@ -42,7 +42,7 @@ fn ticket(world: &mut World, once: bool) -> Ticket {
     ticket.peers.truncate(1);
     ticket.peers[0].peer = endpoint(SERVER);
     world.run_for(2_000);
-    ticket
+    *ticket
 }
 
 /// The inviter goes offline, and the server lets the newcomer in.

@@ -28,7 +28,7 @@ fn apart() -> (World, Ticket) {
     let Ok(Done::Invited(ticket)) = world.command(MAKER, Command::KeepInvite { until: 0 }) else {
         panic!("the founder may invite");
     };
-    (world, ticket)
+    (world, *ticket)
 }
 
 /// Lets the maker review these requests. Returns the statements that it writes.

@@ -15,7 +15,7 @@ fn standing(world: &World, node: usize) -> Standing {
 fn invite_for_a_day(world: &mut World) -> Ticket {
     let until = world.now().unix.secs() + 24 * 60 * 60;
     match world.command(0, Command::Invite { once: true, until }) {
-        Ok(Done::Invited(ticket)) => ticket,
+        Ok(Done::Invited(ticket)) => *ticket,
         other => panic!("{other:?}"),
     }
 }

@@ -709,7 +709,7 @@ impl World {
 
     pub fn invite(&mut self, node: usize, once: bool) -> Ticket {
         match self.command(node, Command::Invite { once, until: 0 }) {
-            Ok(Done::Invited(ticket)) => ticket,
+            Ok(Done::Invited(ticket)) => *ticket,
             other => panic!("{other:?}"),
         }
     }
@@ -719,7 +719,7 @@ impl World {
         if self.nodes[node].machine.is_none() {
             self.start(node);
         }
-        let done = self.command(node, Command::Accept(ticket.clone()));
+        let done = self.command(node, Command::Accept(Box::new(ticket.clone())));
         assert_eq!(done, Ok(Done::Stored));
     }
 

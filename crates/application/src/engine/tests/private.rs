@@ -35,7 +35,7 @@ fn group(topic: &TopicHandle) -> &GroupHandle {
 async fn invite(topic: &TopicHandle, once: bool) -> Ticket {
     let invite = Command::Invite { once, until: 0 };
     match group(topic).command(invite).await {
-        Ok(Done::Invited(ticket)) => ticket,
+        Ok(Done::Invited(ticket)) => *ticket,
         other => panic!("{other:?}"),
     }
 }

@@ -147,7 +147,7 @@ impl Day {
             let is_done = |topic: &TopicView| {
                 let delivery = topic.last_post.as_ref().and_then(|it| it.delivery.as_ref());
                 topic.standing == Some(Standing::In)
-                    && topic.title == TITLE
+                    && topic.title.as_deref() == Some(TITLE)
                     && delivery.is_some_and(|it| it.is_in_mailbox)
             };
             catch_up(new, is_done).await

@@ -251,7 +251,7 @@ async fn a_member_whom_the_ticket_does_not_name_lets_a_newcomer_in(
     let invite = async |until| {
         let group = topic.group().expect("private");
         match group.command(Command::Invite { once: true, until }).await {
-            Ok(Done::Invited(ticket)) => ticket,
+            Ok(Done::Invited(ticket)) => *ticket,
             other => panic!("no ticket: {other:?}"),
         }
     };
