@@ -82,7 +82,7 @@ export type AttemptView = {
   detail: string;
   /** The same as data. `None` while it goes on, and from a node of another version. */
   reason?: Reason;
-  /** The same in every language. `None` while it goes on, and from an older node. */
+  /** The reason in every language. `None` while the attempt runs, and in the form that `--json` prints. */
   words?: Words;
 };
 
@@ -341,7 +341,7 @@ export type CheckView = {
   took_ms: number;
   /** What was found, as data. `None` if a node of a newer version sent a finding that this program does not know. */
   finding?: Finding;
-  /** What was found, briefly and in every language. */
+  /** The finding, briefly and in every language. `None` in the form that `--json` prints. */
   words?: Words;
 };
 
@@ -454,9 +454,9 @@ export type ChecksView = {
   cause_code?: string;
   /** The cause and its remedy as data. `None` if the node names a cause that this program does not know. */
   diagnosis?: Diagnosis;
-  /** The cause in every language. `None` from an older node. */
+  /** The cause in every language. `None` if there is none, and in the form that `--json` prints. */
   cause_words?: Words;
-  /** The remedy in every language, without commands. `None` from an older node. */
+  /** The remedy in every language, without commands. `None` whenever `cause_words` is. */
   remedy_words?: Words;
 };
 
@@ -565,9 +565,9 @@ export type Conclusion = {
   cause_code?: string;
   /** The cause and its remedy as data. `None` if the node names a cause that this program does not know. */
   diagnosis?: Diagnosis;
-  /** The cause in every language. `None` from an older node. */
+  /** The cause in every language. `None` if there is none, and in the form that `--json` prints. */
   cause_words?: Words;
-  /** The remedy in every language, without commands. `None` from an older node. */
+  /** The remedy in every language, without commands. `None` whenever `cause_words` is. */
   remedy_words?: Words;
 };
 
@@ -938,9 +938,9 @@ export type ExplainView = {
   cause_code?: string;
   /** The cause and its remedy as data. `None` if the node names a cause that this program does not know. */
   diagnosis?: Diagnosis;
-  /** The cause in every language. `None` from an older node. */
+  /** The cause in every language. `None` if there is none, and in the form that `--json` prints. */
   cause_words?: Words;
-  /** The remedy in every language, without commands. `None` from an older node. */
+  /** The remedy in every language, without commands. `None` whenever `cause_words` is. */
   remedy_words?: Words;
 };
 
@@ -1139,13 +1139,12 @@ export type FindQuery = {
 };
 
 /**
- * What a check found, or why it was skipped. Sizes and times are texts such as "1.2 MB" and "58 min", which are the
- * same in every language.
+ * What a check found, or why it was skipped. Sizes and times are texts such as "1.2 MB" and "58 min", which are
+ * the same in every language.
  */
 export type Finding =
   | {
     "kind": "node_runs";
-    /** Its version. */
     version: string;
   }
   | {
@@ -1162,39 +1161,32 @@ export type Finding =
   }
   | {
     "kind": "node_copied";
-    /** Where. */
     address: string;
   }
   | {
     "kind": "profile_held";
-    /** Who, as far as it is known. */
     holder: string;
   }
   | {
     "kind": "backups_on";
-    /** Where they go. */
     folder: string;
   }
   | {
     "kind": "backup_failed";
-    /** Why. */
     why: Words;
     /** The number of days without a backup, if that is a week or more. */
     days: number | null;
   }
   | {
     "kind": "backup_missing";
-    /** Of how many topics. */
     topics: number;
   }
   | {
     "kind": "backup_overdue";
-    /** For how many days. */
     days: number;
   }
   | {
     "kind": "listens";
-    /** Which. */
     port: number;
   }
   | {
@@ -1205,17 +1197,14 @@ export type Finding =
   }
   | {
     "kind": "port_taken";
-    /** Which. */
     port: number;
   }
   | {
     "kind": "no_such_address";
-    /** Which. */
     address: string;
   }
   | {
     "kind": "bound_elsewhere";
-    /** The only address on which it listens. */
     address: string;
     /** The one by which this machine reaches others. */
     usual: string;
@@ -1225,16 +1214,13 @@ export type Finding =
   }
   | {
     "kind": "database_sound";
-    /** Its size. */
     size: string;
     /** The topic that takes the most space, if topics have a quota. */
     largest: TopicRoom | null;
   }
   | {
     "kind": "database_opens";
-    /** Its size. */
     size: string;
-    /** How long the check ran, in seconds. */
     secs: number;
   }
   | {
@@ -1244,7 +1230,6 @@ export type Finding =
   }
   | {
     "kind": "network_share";
-    /** The type of the file system. */
     file_system: string;
   }
   | {
@@ -1252,55 +1237,44 @@ export type Finding =
   }
   | {
     "kind": "secret_file_readable";
-    /** Its path. */
     file: string;
   }
   | {
     "kind": "files_fit";
-    /** The space that they take. */
     size: string;
     /** The quota for files, if there is one. */
     most: string | null;
   }
   | {
     "kind": "files_at_ceiling";
-    /** The space that all files take. */
     size: string;
-    /** The quota for files. */
     most: string;
     /** The space that the user's own files take. */
     own: string;
-    /** The space that the kept files take. */
     kept: string;
     /** The space that the other files of private topics take. */
     private: string;
   }
   | {
     "kind": "last_copies_at_risk";
-    /** The space that all files take. */
     size: string;
-    /** The quota for files. */
     most: string;
     /** The size of the files whose author has no device left in the topic. */
     last: string;
   }
   | {
     "kind": "downloads_paused";
-    /** The space that all files take. */
     size: string;
   }
   | {
     "kind": "files_disk_low";
-    /** The space that all files take. */
     size: string;
-    /** The free room. */
     free: string;
     /** The free space that must remain. Below it, no file is fetched. */
     least: string;
   }
   | {
     "kind": "keyring_works";
-    /** How long its self-test took. */
     took_ms: number;
   }
   | {
@@ -1320,41 +1294,30 @@ export type Finding =
   }
   | {
     "kind": "clock_agrees";
-    /** How many members have reported their time. */
     members: number;
   }
   | {
     "kind": "clocks_of_others";
-    /** By how much. */
     time: string;
-    /** How many. */
     members: number;
-    /** How many members have reported their time. */
     of: number;
   }
   | {
     "kind": "dated_ahead";
-    /** How many, in all topics. */
     posts: number;
   }
   | {
     "kind": "clock_ahead";
-    /** By how much. */
     time: string;
-    /** How many members it is ahead of. */
     members: number;
-    /** How many members have reported their time. */
     of: number;
     /** Whether this machine's clock is probably the wrong one. */
     is_wrong: boolean;
   }
   | {
     "kind": "clock_behind";
-    /** By how much. */
     time: string;
-    /** How many members it is behind. */
     members: number;
-    /** How many members have reported their time. */
     of: number;
     /** Whether this machine's clock is probably the wrong one. */
     is_wrong: boolean;
@@ -1364,7 +1327,6 @@ export type Finding =
   }
   | {
     "kind": "dht_known";
-    /** How many. */
     nodes: number;
   }
   | {
@@ -1377,11 +1339,8 @@ export type Finding =
   }
   | {
     "kind": "dht_silent";
-    /** How many were asked. */
     asked: number;
-    /** How long the check waited, in seconds. */
     secs: number;
-    /** What the last attempt failed with. */
     why: string | null;
   }
   | {
@@ -1389,7 +1348,6 @@ export type Finding =
   }
   | {
     "kind": "no_multicast";
-    /** Why. */
     why: Reason;
   }
   | {
@@ -1418,7 +1376,6 @@ export type Finding =
   }
   | {
     "kind": "no_internet";
-    /** What the last attempt failed with. */
     why: string;
   }
   | {
@@ -1432,7 +1389,6 @@ export type Finding =
   }
   | {
     "kind": "relay_refuses";
-    /** The reason that it gives. */
     why: string;
   }
   | {
@@ -1446,18 +1402,13 @@ export type Finding =
     variable: string;
     /** Whether a node can use such a proxy. */
     is_usable: boolean;
-    /** Whether the DHT bypasses it. */
     by_dht: boolean;
-    /** Whether relays and Pkarr relays do. */
     by_relays: boolean;
-    /** Whether the relays of mailboxes do. */
     by_mailboxes: boolean;
   }
   | {
     "kind": "members_here";
-    /** In how many topics. */
     topics: number;
-    /** Of how many that are joined. */
     of: number;
   }
   | {
@@ -1465,19 +1416,15 @@ export type Finding =
   }
   | {
     "kind": "topic_trouble";
-    /** The cause, in one of the topics. */
     cause: Cause;
-    /** Which topic. */
     topic: TopicName;
   }
   | {
     "kind": "in_private_topics";
-    /** How many there are. */
     topics: number;
   }
   | {
     "kind": "not_in_topic";
-    /** Which. */
     topic: TopicName;
     /** Its state there, such as waiting or removed. */
     standing: Standing;
@@ -1490,39 +1437,32 @@ export type Finding =
   }
   | {
     "kind": "no_topic_secret";
-    /** Which. */
     topic: TopicName;
   }
   | {
     "kind": "web_served";
-    /** Where. */
     url: string;
   }
   | {
     "kind": "web_on_loopback";
-    /** The socket. */
     address: string;
   }
   | {
     "kind": "certificate_ended";
-    /** On which day. */
     date: string;
   }
   | {
     "kind": "public_url_wrong";
-    /** The address. */
     url: string;
     /** What went wrong with a request to it, in English. */
     cause: string;
   }
   | {
     "kind": "public_url_locked";
-    /** The address. */
     url: string;
   }
   | {
     "kind": "push_on";
-    /** How many. */
     count: number;
   }
   | {
@@ -1530,83 +1470,66 @@ export type Finding =
   }
   | {
     "kind": "push_failed";
-    /** Its name. */
     browser: string;
-    /** Why, in English. */
     text: string;
   }
   | {
     "kind": "mailbox_server_works";
     /** Its host. Its path may be a secret. */
     host: string;
-    /** How long ago it last answered. */
     secs: number;
   }
   | {
     "kind": "mailbox_server_untried";
-    /** Its host. */
     host: string;
   }
   | {
     "kind": "mailbox_server_failed";
-    /** Its host. */
     host: string;
-    /** How long ago. */
     secs: number;
-    /** What went wrong. */
     error: RelayError;
   }
   | {
     "kind": "mailbox_proposed";
-    /** In which topic. */
     topic: TopicName;
   }
   | {
     "kind": "mailbox_paused";
-    /** The topic of that mailbox. */
     topic: TopicName;
-    /** Why. */
     pause: MailboxPause;
   }
   | {
     "kind": "mailbox_unused";
-    /** The topic of that mailbox. */
     topic: TopicName;
     /** Their names, or the first digits of their keys. */
     people: Array<string>;
   }
   | {
     "kind": "mailbox_parcels_wait";
-    /** How many. */
     count: number;
   }
   | {
     "kind": "app_served";
-    /** The host. */
     url: string;
     /** How many files were compared with the list that the host publishes. */
     files: number;
   }
   | {
     "kind": "app_behind";
-    /** The host. */
     url: string;
   }
   | {
     "kind": "app_unusable";
-    /** Why. */
     why: Words;
   }
   | {
     "kind": "unfinished";
-    /** After how long. */
     secs: number;
   }
   | {
     "kind": "failed";
     /** The code of the error, from which its text in other languages is chosen. */
     code: string;
-    /** Its exact words, in English. */
     text: string;
   };
 
@@ -1865,9 +1788,27 @@ export type InboxQuery = {
 /** Why something is in a reader's inbox. */
 export type InboxReason = "mention" | "answer" | "thread" | "reaction" | "quote";
 
+/** What has become of a topic's invites, as far as the user has to know. */
+export type InviteNewsView = {
+  /** The people whom this device has let in by a kept invite, until a member has confirmed that. */
+  admitted: Array<AuthorView>;
+  /** Whether the mailbox has all that they need. Until then the node must keep running. */
+  is_in_mailbox: boolean;
+  /**
+   * The kept invites that a removal or a theft has ended. A new invite ends this notice, and so does
+   * `topic.revoke` with one of these ids.
+   */
+  outdated: Array<EventId>;
+  /**
+   * The people who had joined lately, and whom a revocation has shut out because it did not know of them. An admin
+   * can invite them again.
+   */
+  shut_out: Array<AuthorView>;
+};
+
 /** An invite. */
 export type InviteView = {
-  /** The statement that made it. */
+  /** The statement that made it, or the key of a kept invite. */
   id: EventId;
   /** Who invites. */
   by: AuthorView;
@@ -1884,12 +1825,14 @@ export type InviteView = {
   /** The inviter's label for it, such as "for Oma". Only their own devices know it. */
   label: string | null;
   /**
-   * The safety words, while it is open. Only the device that made the ticket knows them, and only if the ticket was
-   * made to be passed on by hand.
+   * The safety words, while it is open and after somebody has joined by it. The device that made a ticket to be
+   * passed on by hand has them, and so have the people who have joined by it.
    */
   words?: string;
   /** Whether it is used up, has expired or was revoked. */
   is_closed: boolean;
+  /** Whether it was kept out of the log, so that only the device that made it lets somebody in. */
+  is_kept?: boolean;
 };
 
 /** Somebody to whom an invite was sent through a topic that they share with the user. */
@@ -1906,6 +1849,23 @@ export type JoinedView = {
   person: AuthorView;
   /** The safety words of their invite. */
   words: string;
+};
+
+/** The wait of a device that has accepted an invite to a private topic. */
+export type JoiningView = {
+  /** Who invites, as the invite claims. */
+  inviter: AuthorView;
+  /** The invite's five safety words, to compare by voice. */
+  words: string;
+  /** Whether the invite is *kept*: only the device that made it can let this one in. */
+  is_kept: boolean;
+  /** Whether the request waits in the mailbox, and the inviter uses that too. The node may then stop. */
+  is_in_mailbox: boolean;
+  /**
+   * Whether the mailbox says that the invite has expired, is closed, or has somebody else's request. Any holder
+   * of the invite can cause that, so the device goes on waiting.
+   */
+  is_no_longer_valid: boolean;
 };
 
 /** A key of a private topic. */
@@ -2164,10 +2124,12 @@ export type MailboxRelayState = "idle" | "reading" | "sending" | "ready" | "fail
 export type MailboxView = {
   /** The relays that this device uses, and those from which it is still erasing its parcels. */
   relays: Array<MailboxRelay>;
-  /** The proposal that the user has yet to answer. */
+  /** The proposal that the user has yet to answer. For a newcomer, the invite makes it. */
   proposal: MailboxProposal | null;
   /** The proposal, if the user has declined all of its relays. They can still accept it. */
   declined: MailboxProposal | null;
+  /** Whether the user has said no to any mailbox in this topic. */
+  is_off?: boolean;
   /** The other members of whom no parcel was found at these relays; `None` until a relay has been read. */
   missing: Array<AuthorView> | null;
   /**
@@ -2267,7 +2229,10 @@ export type MembersView = {
   left: Array<AuthorView>;
   /** Those of `left` whose devices removed each other. An admin must remove them and invite them again. */
   locked_out?: Array<AuthorView>;
-  /** What this device may do; `None` if the node runs an older version. */
+  /**
+   * What this device may do. Every answer of a node has it; only the lists that use cases make for themselves
+   * do not.
+   */
   access: Access | null;
 };
 
@@ -2364,7 +2329,7 @@ export type NodeEvent = {
   topic: TopicName | null;
   /** The id of that topic. */
   topic_id: TopicId | null;
-  /** Which data to read again, if the event is a `read` without a topic. A node of an older version does not send it. */
+  /** Which data to read again, if the event is a `read` without a topic. */
   changed?: Changed;
 } & (
   | {
@@ -2616,7 +2581,7 @@ export type OfferState =
 
 /** The invites of a topic that a thief may have read, and that are not revoked. They may have ended or been used. */
 export type OpenInvites = {
-  /** How many. */
+  /** How many the log shows. It is 0 if only another device may have some, which it keeps out of the log. */
   count: number;
   /** Whether this device can revoke them. */
   can_revoke: boolean;
@@ -3018,8 +2983,8 @@ export type PresenceView = {
   shares_typing: boolean;
   /** How far the others have read this person's posts. Empty unless this device shares read marks. */
   read: Array<ReadView>;
-  /** Whether this device sends and shows read marks; `None` if the node runs an older version. */
-  shares_reading: boolean | null;
+  /** Whether this device sends and shows read marks. */
+  shares_reading: boolean;
 };
 
 /** The resources that a node's process uses. A field is `None` if the system does not report it. */
@@ -3132,11 +3097,10 @@ export type ReadView = {
   until: string;
 };
 
-/** Why an attempt of discovery ended as it did, or what came of asking a source. */
+/** The outcome of a step of discovery, such as a search, a dial or the publication of a record. */
 export type Reason =
   | {
     "kind": "found";
-    /** How many. */
     count: number;
   }
   | {
@@ -3165,7 +3129,6 @@ export type Reason =
   }
   | {
     "kind": "reached";
-    /** Who. */
     peers: Array<PeerId>;
   }
   | {
@@ -3173,7 +3136,6 @@ export type Reason =
   }
   | {
     "kind": "published_at";
-    /** Milliseconds from joining the topic. */
     after_ms: number;
   }
   | {
@@ -3184,7 +3146,6 @@ export type Reason =
   }
   | {
     "kind": "read_back_at";
-    /** Milliseconds from joining the topic. */
     after_ms: number;
   }
   | {
@@ -3195,12 +3156,10 @@ export type Reason =
   }
   | {
     "kind": "not_published";
-    /** Why. */
     why: Reason;
   }
   | {
     "kind": "joined";
-    /** Milliseconds from joining the topic. */
     after_ms: number;
   }
   | {
@@ -3214,17 +3173,14 @@ export type Reason =
   }
   | {
     "kind": "unreachable";
-    /** Why. */
     why: Reason;
   }
   | {
     "kind": "failed";
-    /** Why. */
     why: Reason;
   }
   | {
     "kind": "no_answer";
-    /** For how long it was waited. */
     secs: number;
   }
   | {
@@ -3250,14 +3206,11 @@ export type Reason =
   }
   | {
     "kind": "protocol_broken";
-    /** Who. */
     peer: PeerId;
-    /** How. */
     why: Reason;
   }
   | {
     "kind": "meeting_failed";
-    /** Why. */
     why: Reason;
   }
   | {
@@ -3265,7 +3218,6 @@ export type Reason =
   }
   | {
     "kind": "long_frame";
-    /** Its length. */
     bytes: number;
   }
   | {
@@ -3273,7 +3225,6 @@ export type Reason =
   }
   | {
     "kind": "connection_failed";
-    /** Why. */
     why: Reason;
   }
   | {
@@ -3287,7 +3238,6 @@ export type Reason =
   }
   | {
     "kind": "no_multicast";
-    /** Why. */
     why: Reason;
   }
   | {
@@ -3301,7 +3251,6 @@ export type Reason =
   }
   | {
     "kind": "refused_by_dht";
-    /** Why. */
     why: Reason;
   }
   | {
@@ -3309,7 +3258,6 @@ export type Reason =
   }
   | {
     "kind": "other";
-    /** The words. */
     text: string;
   };
 
@@ -3349,7 +3297,7 @@ export type RefusedFile = {
   error: AppError;
 };
 
-/** Why a relay cannot be used at the moment. */
+/** Why a relay cannot be used at the moment. Its words follow the relay's name and a colon. */
 export type RelayError =
   | {
     "kind": "not_allowed"
@@ -3362,7 +3310,6 @@ export type RelayError =
   }
   | {
     "kind": "unreachable";
-    /** The system's words, in English. */
     detail: string;
   }
   | {
@@ -3373,7 +3320,6 @@ export type RelayError =
   }
   | {
     "kind": "refused";
-    /** Its own words, on one line. */
     detail: string;
   }
   | {
@@ -3416,7 +3362,7 @@ export type RemadeView = {
    * waiting.
    */
   missing: Array<AuthorView>;
-  /** The id of the old topic; `None` if the node runs an older version. */
+  /** The id of the old topic; `None` in a checklist line that a device stored before 0.5.0. */
   old_topic_id: TopicId | null;
   /** Whether the old topic has stopped on this device, so that nothing is left to do. */
   is_finished: boolean;
@@ -3780,7 +3726,6 @@ export type SourceState =
   }
   | {
     "kind": "found_at";
-    /** Milliseconds from joining the topic. */
     after_ms: number;
   }
   | {
@@ -3797,7 +3742,6 @@ export type SourceState =
   }
   | {
     "kind": "asking_since";
-    /** Milliseconds from joining the topic. */
     after_ms: number;
   }
   | {
@@ -3805,7 +3749,6 @@ export type SourceState =
   }
   | {
     "kind": "tried_at";
-    /** Milliseconds from joining the topic. */
     after_ms: number;
   };
 
@@ -3962,6 +3905,15 @@ export type TicketPreview = {
   expires_at: string | null;
   /** The five safety words, to compare by voice. The inviter sees the same ones if nobody has replaced the ticket. */
   words: string;
+  /** The relays of the inviter's mailbox. After `topic.accept`, `mailbox.answer` accepts or declines them. */
+  relays?: Array<RelayUrl>;
+  /**
+   * Whether only the device that made the invite can let somebody in by it. It does so through those relays, or
+   * at a meeting.
+   */
+  is_kept?: boolean;
+  /** Whether the end of the invite is missing or changed. It then works only at a meeting. */
+  is_cut?: boolean;
   /**
    * A topic in which the inviter has said that they recreated it. The invite is probably to its replacement, so a
    * front end asks once whether to join and to move, and then calls `topic.agree_to_move`.
@@ -3973,7 +3925,7 @@ export type TicketPreview = {
 export type TicketView = {
   /** The text to hand over. */
   ticket: string;
-  /** The statement that made the invite. */
+  /** The id of the invite. */
   id: EventId;
   /** Whether it is for one person. */
   once: boolean;
@@ -3983,9 +3935,14 @@ export type TicketView = {
   words: string;
   /**
    * Whether any member who is online can let the invited person in. If not, only the devices that the ticket names
-   * can. It is set for an invite that expires.
+   * can. It is set for an invite that expires and is not kept.
    */
   has_meeting_place: boolean;
+  /**
+   * Whether it is *kept*: it stays out of the log, and this device lets the person in when it next runs, through the
+   * mailbox. That is so for an invite for one person in a topic with a mailbox.
+   */
+  is_kept?: boolean;
 };
 
 /** A setting of the timer. */
@@ -4055,11 +4012,11 @@ export type TopicRef = string;
 
 /** The disk space that a topic takes, and its quota. */
 export type TopicRoom = {
-  /** Which topic. */
+  /** The name of the topic. */
   topic: TopicName;
-  /** What it takes. */
+  /** The space that it takes. */
   stored: string;
-  /** What it may take. */
+  /** Its quota. */
   most: string;
 };
 
@@ -4080,6 +4037,10 @@ export type TopicView = {
    * and while no node is running.
    */
   standing?: Standing;
+  /** The wait of this device after it has accepted an invite. A direct message has none. */
+  joining?: JoiningView;
+  /** What has become of the topic's invites, if the user has to know anything. */
+  invite_news?: InviteNewsView;
   /** The other person and the state of the conversation, if it is a direct message. */
   talk?: TalkView;
   /** The warning that its owner has recreated it; absent if there is none. */
@@ -4732,7 +4693,7 @@ export type Requests = {
   "ticket.preview": { args: { ticket: string }; result: TicketPreview };
   /**
    * Asks the members of a private topic to let this device in. The topic's view and events later show whether they
-   * have. `local_name` is as in `topic.create`.
+   * have. `local_name` is as in `topic.create`. The invite's relays become a proposal, which `mailbox.answer` accepts.
    */
   "topic.accept": { args: { ticket: string; local_name: TopicName | null }; result: TopicView };
   /** Names an admin of a private topic. */
@@ -4776,7 +4737,10 @@ export type Requests = {
   "topic.erase": { args: { topic: TopicRef }; result: null };
   /** Whether another member has received this device's latest removal, invite or leave. */
   "topic.heard": { args: { topic: TopicRef }; result: HeardView };
-  /** Makes a ticket for a private topic. Only the devices of this person see the `label`. */
+  /**
+   * Makes a ticket for a private topic. Only the devices of this person see the `label`. With `once` and a mailbox,
+   * the invite is kept: only this device admits by it, and needs no meeting for that.
+   */
   "topic.invite": { args: { topic: TopicRef; once: boolean; expires_at: UnixMs | null; label: string | null }; result: TicketView };
   /** Sends a person a request to join a private topic, through a talk or a topic that both share. */
   "topic.invite_person": { args: { topic: TopicRef; person: AuthorId }; result: InvitedView };
@@ -4810,7 +4774,7 @@ export type Requests = {
   /** The members of a private topic. */
   "topic.members": { args: { topic: TopicRef }; result: MembersView };
   /**
-   * Moves to a topic that replaces another, on all devices, and returns the new one. The new one takes over the
+   * Moves to a topic that replaces another, on this device, and returns the new one. The new one takes over the
    * name, the nickname and the settings, and also shows the old one's posts. The old one is renamed and stops
    * running, but the user stays a member of it.
    */
@@ -4894,7 +4858,7 @@ export type Requests = {
   "topic.unconfirmed": { args: { topic: TopicRef }; result: Array<UnconfirmedMessage> };
   /** The private topics with writes from this device that no other device is known to have. */
   "topic.undelivered": { args: Record<string, never>; result: Array<UndeliveredView> };
-  /** Undoes a move on all devices, and returns the old topic. The new one stays joined. */
+  /** Undoes a move on this device, and returns the old topic. The new one stays joined. */
   "topic.undo_move": { args: { topic: TopicRef }; result: TopicView };
   /**
    * The private topics, joined or left, whose other members have yet to receive this device's removal, invite or
