@@ -11,8 +11,13 @@ import { usePhotos } from "../../stores/people/photos";
 import { useLeft } from "../../stores/topics/left";
 import { useTopics } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
+import { usePoll } from "../../components/usePoll";
 
 /** `chosen` is the topic on screen. */
+/** No event tells that a topic which was left is erased. It is asked for more often while it is on screen. */
+const ASK_MS = 30_000;
+const ASK_SOON_MS = 2000;
+
 export function LeftTopics({ chosen }: { chosen: string | null }) {
   const t = useText();
   const { topics: stopped, refresh } = useLeft();
@@ -21,6 +26,11 @@ export function LeftTopics({ chosen }: { chosen: string | null }) {
   // The user has not left a topic from which they moved: its posts stand in the new one.
   const topics = stopped.filter(({ id }) => successorOf(joined, id) === undefined);
   const [isOpen, setOpen] = useState(false);
+  usePoll(
+    stopped.length > 0,
+    stopped.some(({ id }) => id === chosen) ? ASK_SOON_MS : ASK_MS,
+    refresh,
+  );
   if (topics.length === 0) return null;
   const Chevron = isOpen ? ChevronDown : ChevronRight;
   return (

@@ -15,8 +15,7 @@ export const useLeft = create<LeftStore>((set) => ({
   ...standingQuery(read, {
     start: "later",
 
-    // The node tells of an erased topic as of a changed name.
-    on: [...JOINS, "names"],
+    on: JOINS,
     show: (topics) => set({ topics }),
   }),
 }));

@@ -5,6 +5,8 @@ import * as ipc from "../../ipc";
 import type { PostView, FoundSecret, TopicId } from "../../ipc/bindings";
 import { isStrings, isTexts, keep, kept } from "../app/storage";
 import { useTopics } from "../topics/topics";
+import { onGap, onNews } from "../app/news";
+import { paced } from "../../domain/pace";
 
 export type Destination = { topic: TopicId; root: string | null };
 
@@ -16,6 +18,8 @@ type ByDraft<T> = Readonly<Record<string, T>>;
 const DRAFTS_MAX = 100;
 /** The pause in typing after which a draft is saved. Each save makes the node erase the one before. */
 const SAVE_AFTER_MS = 2000;
+/** The least time between two looks at the drafts that other screens have saved. */
+const LOOK_MS = 200;
 
 type DraftStore = {
   texts: ByDraft<string>;
@@ -153,6 +157,15 @@ export const useDrafts = create<DraftStore>((set, get) => ({
     });
   },
 }));
+
+/** Loads the drafts that this page holds: another screen may have sent or changed them. */
+const lookAtHeld = paced(LOOK_MS, () => {
+  const { texts, look } = useDrafts.getState();
+  return Promise.all(Object.keys(texts).map(look));
+});
+
+onGap(lookAtHeld);
+onNews((_news, events) => events.some(({ changed }) => changed === "drafts") && lookAtHeld());
 
 export function ask(key: string, question: Question): void {
   useDrafts.setState(({ questions }) => ({ questions: { ...questions, [key]: question } }));
