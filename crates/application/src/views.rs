@@ -114,7 +114,7 @@ pub use operations::{
     OperationKind, OperationResult, OperationView, PairingOffer, ProgressView, Step,
 };
 pub use people::{ContactView, NameMark, PersonView};
-pub use preferences::{Changed, NotificationView, NotifyLevel, TopicPreferences};
+pub use preferences::{Changed, DraftView, NotificationView, NotifyLevel, TopicPreferences};
 pub use presence::{PersonPresence, PresenceView, ReadView, TypingView};
 pub use process::ProcessView;
 pub use timer::TimerView;

@@ -22,12 +22,12 @@ use kukuri_application::{
     views::{
         AuthorView, AutoBackupView, BackupLacks, BookmarkView, BrowserNotice, BrowserOffer,
         BrowserView, BrowsersView, ChecksView, ContactView, DeviceRemovedView, DiscoveryView,
-        EntryView, ExplainView, FileProgress, FileUsage, ForgottenView, FoundView, HeardView,
-        InboxItemView, InviteView, InvitedView, KeyRequestView, LeavePreview, LeftTopicView,
-        LogView, Loss, MembersView, OfferState, OpenedBackupView, OperationResult, OperationView,
-        OwnDevicesView, PairingOffer, PeerView, PersonView, PhotosView, PostView, PresenceView,
-        ProfileView, PushForm, ReceiptsView, RequestView, SentRequestView, SentView, StatusView,
-        TicketPreview, TicketView, TopicPreferences, TopicView, WebReach,
+        DraftView, EntryView, ExplainView, FileProgress, FileUsage, ForgottenView, FoundView,
+        HeardView, InboxItemView, InviteView, InvitedView, KeyRequestView, LeavePreview,
+        LeftTopicView, LogView, Loss, MembersView, OfferState, OpenedBackupView, OperationResult,
+        OperationView, OwnDevicesView, PairingOffer, PeerView, PersonView, PhotosView, PostView,
+        PresenceView, ProfileView, PushForm, ReceiptsView, RequestView, SentRequestView, SentView,
+        StatusView, TicketPreview, TicketView, TopicPreferences, TopicView, WebReach,
     },
 };
 use kukuri_bridge::{
@@ -210,6 +210,7 @@ impl Types {
         types.visit::<TicketPreview>();
         types.visit::<TicketView>();
         types.visit::<TopicPreferences>();
+        types.visit::<DraftView>();
         types.visit::<TopicRef>();
         types.visit::<TopicView>();
         types.visit::<WebReach>();

@@ -804,6 +804,16 @@ export type DraftFile = {
   preview: string | null;
 };
 
+/** The text that the user has typed in a topic or in one of its threads, and not sent yet. */
+export type DraftView = {
+  /** The topic. */
+  topic_id: TopicId;
+  /** The first post of the thread, if the draft is in one. */
+  thread: EventId | null;
+  /** The text, which is never empty. */
+  text: string;
+};
+
 /** The content of a file that was dropped on the window. */
 export type DroppedFile = {
   /** The secret in it, if any. */
@@ -4455,6 +4465,8 @@ export type Requests = {
   "device.rename": { args: { peer_id: PeerId | null; name: string }; result: null };
   /** The draft of a topic or of one of its threads: empty if it was cleared, `None` if there never was one. */
   "draft.get": { args: { topic: TopicRef; thread: EventId | null }; result: string | null };
+  /** The drafts of all joined topics and their threads. */
+  "draft.list": { args: Record<string, never>; result: Array<DraftView> };
   /** Saves a draft on this node. An empty text clears it, and erases it from the disk. */
   "draft.set": { args: { topic: TopicRef; thread: EventId | null; text: string }; result: null };
   /** Replaces the text of one of the user's posts. It may be empty if the post has files. */
@@ -4934,6 +4946,7 @@ export const METHODS: readonly string[] = [
   "device.remove",
   "device.rename",
   "draft.get",
+  "draft.list",
   "draft.set",
   "edit",
   "explain",
@@ -5119,6 +5132,7 @@ export const BROWSER_METHODS: readonly string[] = [
   "delete",
   "device.list",
   "draft.get",
+  "draft.list",
   "draft.set",
   "edit",
   "explain",

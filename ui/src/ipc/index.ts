@@ -357,6 +357,7 @@ export const setProfile = (name: string, about: string | null) =>
   call("set_profile", { name, about });
 export const draft = (topic: TopicId, thread: string | null) =>
   call("draft.get", { topic: ref(topic), thread });
+export const drafts = () => call("draft.list", {});
 export const setDraft = (topic: TopicId, thread: string | null, text: string) =>
   call("draft.set", { topic: ref(topic), thread, text });
 export const topicPreferences = () => call("topic.preferences", {});

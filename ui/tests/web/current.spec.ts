@@ -192,6 +192,31 @@ for (const [width, device] of Object.entries({
       await context.close();
     });
 
+    test("the list has a draft that this page has never opened", async ({ page, nodes }) => {
+      const node = await nodes.start({ name: "Mika", topics: ["lobby"] });
+      await node.request("topic.create", { name: topic });
+      await node.signIn(page);
+      await page.goto(`${node.url}/#/${isPhone ? "" : "home"}`);
+      await node.request("draft.set", { topic, thread: null, text: "Who has a tent?" });
+      await expect(row(page, topic)).toContainText("Draft: Who has a tent?");
+    });
+
+    test("a value goes when a hidden person overwrites it", async ({ page, nodes }) => {
+      const [mika, ken] = await nodes.pair();
+      const lobby = { topic: "lobby" };
+      await mika.request("community.set_founder", { ...lobby, founder: await keyOf(mika) });
+      await mika.request("community.label", { ...lobby, people: [await keyOf(ken)], word: "hide" });
+      await mika.request("kv.write", { ...lobby, writes: [{ key: "motto", value: "Be kind" }] });
+      await mika.signIn(page);
+      await openTopic(page, mika, "lobby");
+      await page.keyboard.press("Alt+2");
+      await expect(page.getByText("Be kind")).toBeVisible();
+      const atKen = () => ken.request("kv.get", { ...lobby, key: "motto" });
+      await expect.poll(atKen, OFTEN).not.toBeNull();
+      await ken.request("kv.write", { ...lobby, writes: [{ key: "motto", value: "Buy now" }] });
+      await expect(page.getByText(/Be kind|Buy now/)).toHaveCount(0);
+    });
+
     test("an erased topic leaves the page", async ({ page, nodes }) => {
       const node = await nodes.start({ name: "Mika", topics: ["lobby"] });
       await node.request("topic.create", { name: topic });

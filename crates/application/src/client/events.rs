@@ -314,6 +314,10 @@ fn of_plain_topic(event: TopicEvent, circle: &Circle, screen: Screen<'_>) -> Opt
         TopicEvent::Profile { author } | TopicEvent::Invited { author } if is_newcomer(author) => {
             Some(TopicEvent::Newcomers)
         }
+        // The write replaces the key's value, so a reader must drop the one that it holds.
+        TopicEvent::Entry { entry } if screen.role(&entry.author) == CircleRole::Hidden => {
+            Some(TopicEvent::Newcomers)
+        }
         TopicEvent::Post { post, .. } if circle.is_in(post.author.pubkey) => None,
         TopicEvent::Profile { author } if author.pubkey != screen.me => None,
         TopicEvent::Fetched { new: 1.., .. } => Some(TopicEvent::Newcomers),

@@ -60,17 +60,18 @@ use crate::{
     views::{
         AuthorView, AutoBackupView, BackupLacks, BackupView, BookmarkView, BrowserOffer,
         BrowserView, BrowsersView, CandidatesView, ChecksView, CircleMember, CommunityNews,
-        CommunityView, ContactView, DeviceKind, DeviceRemovedView, DismissalView, EntryView,
-        ExplainView, FileDetails, FileProgress, FileTotal, FileUsage, ForgottenView, FoundView,
-        FoundedView, FounderView, HeardView, HiddenView, InboxItemView, InspectedFile, InviteView,
-        InvitedView, KeptFiles, KeyRequestView, LeavePreview, LeftTopicView, LinkPreview, LogView,
-        Loss, MailboxChangeView, MailboxView, MembersView, MoveOfferView, NameMark,
-        NotificationView, NotifyLevel, OfferState, OperationResult, OperationView, OwnDevicesView,
-        OwnedTopicView, PairingOffer, PeerView, PersonView, PhotosView, PlayableFile, PostView,
-        PresenceView, ProfileView, PushObservation, ReceiptsView, RemadeView, RemovalView,
-        RequestView, SentRequestView, SentView, SmallCopyView, StatusView, SwitchedOnView,
-        SyncView, TicketPreview, TicketView, TopicPreferences, TopicView, UnconfirmedMessage,
-        UndeliveredView, UnfitRelay, UnreadView, WaitingView, WebObservation, WebReach,
+        CommunityView, ContactView, DeviceKind, DeviceRemovedView, DismissalView, DraftView,
+        EntryView, ExplainView, FileDetails, FileProgress, FileTotal, FileUsage, ForgottenView,
+        FoundView, FoundedView, FounderView, HeardView, HiddenView, InboxItemView, InspectedFile,
+        InviteView, InvitedView, KeptFiles, KeyRequestView, LeavePreview, LeftTopicView,
+        LinkPreview, LogView, Loss, MailboxChangeView, MailboxView, MembersView, MoveOfferView,
+        NameMark, NotificationView, NotifyLevel, OfferState, OperationResult, OperationView,
+        OwnDevicesView, OwnedTopicView, PairingOffer, PeerView, PersonView, PhotosView,
+        PlayableFile, PostView, PresenceView, ProfileView, PushObservation, ReceiptsView,
+        RemadeView, RemovalView, RequestView, SentRequestView, SentView, SmallCopyView, StatusView,
+        SwitchedOnView, SyncView, TicketPreview, TicketView, TopicPreferences, TopicView,
+        UnconfirmedMessage, UndeliveredView, UnfitRelay, UnreadView, WaitingView, WebObservation,
+        WebReach,
     },
 };
 
@@ -1048,6 +1049,13 @@ requests! {
         #[serde(default)] thread: Option<EventId>,
     } -> Option<String>,
     pub fn draft = local.stored().get_draft(&topic, thread);
+
+    /// The drafts of all joined topics and their threads.
+    ///
+    /// # Errors
+    /// [`Code::Database`].
+    "draft.list" [Window, Browser] DraftList -> Vec<DraftView>,
+    pub fn drafts = local.stored().list_drafts();
 
     /// Saves a draft on this node. An empty text clears it, and erases it from the disk.
     ///

@@ -294,7 +294,8 @@ unscreened! {
 unscreened! {
     views::{
         AutoBackupView, BackupLacks, BackupView, BrowserOffer, BrowserView, BrowsersView, ChecksView, CircleMember,
-        CommunityNews, DeviceRemovedView, FileProgress, FileTotal, FileUsage, ForgottenView, FoundedView, HeardView,
+        CommunityNews, DeviceRemovedView, DraftView, FileProgress, FileTotal, FileUsage, ForgottenView, FoundedView,
+        HeardView,
         InspectedFile, InviteView, InvitedView, KeptFiles, KeyRequestView, LeavePreview, LeftTopicView, LogView,
         MailboxChangeView, MailboxView, MembersView, MoveOfferView, NameMark, OfferState, OperationResult,
         OperationView, OwnDevicesView,

@@ -17,7 +17,7 @@ use super::{
 use crate::{
     engine::{members, talks::all_talks},
     ports::{GroupChange, GroupSecretName, StoreError, circles::erase_with_circles},
-    views::{LeavePreview, MemberView, Role, Standing, TopicEvent},
+    views::{Changed, LeavePreview, MemberView, NodeEvent, Role, Standing, TopicEvent},
 };
 
 impl Engine {
@@ -145,6 +145,8 @@ impl Engine {
         if let Some(handle) = handle {
             handle.announce(TopicEvent::TopicLeft);
         }
+        // A topic that was left has no handle, and a screen may still show it.
+        self.broadcast(NodeEvent::changed(Changed::Names));
         Ok(())
     }
 

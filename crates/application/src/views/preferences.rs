@@ -1,6 +1,6 @@
 //! The views of the user's choices about notifications, of a post that causes one, and of what a change affects.
 
-use kukuri_domain::{TopicId, TopicName, UnixMs, topic::Visibility};
+use kukuri_domain::{EventId, TopicId, TopicName, UnixMs, topic::Visibility};
 use serde::{Deserialize, Serialize};
 
 use super::{PostView, json};
@@ -26,6 +26,18 @@ impl NotifyLevel {
             Visibility::Public => Self::Mine,
         }
     }
+}
+
+/// The text that the user has typed in a topic or in one of its threads, and not sent yet.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct DraftView {
+    /// The topic.
+    pub topic_id: TopicId,
+    /// The first post of the thread, if the draft is in one.
+    pub thread: Option<EventId>,
+    /// The text, which is never empty.
+    pub text: String,
 }
 
 /// A person's choices for one topic.
@@ -81,7 +93,8 @@ pub enum Changed {
     Preferences,
     /// A draft.
     Drafts,
-    /// A nickname or the spelling of a topic. It is also sent for other changes to a topic's view, such as a move.
+    /// A nickname or the spelling of a topic. It is also sent for other changes to a topic's view, such as a move,
+    /// and when a topic is erased.
     Names,
     /// Who is online or typing.
     Presence,

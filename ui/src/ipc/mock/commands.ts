@@ -293,6 +293,13 @@ export function answersOf(world: World): Answers {
     },
     "draft.get": ({ topic: name, thread }) =>
       world.drafts.get(`${joined(name)} ${thread ?? ""}`) ?? null,
+    "draft.list": () =>
+      [...world.drafts].flatMap(([key, text]) => {
+        const at = key.lastIndexOf(" ");
+        const known = world.topics.get(key.slice(0, at));
+        const thread = key.slice(at + 1) || null;
+        return known === undefined || text === "" ? [] : [{ topic_id: known.id, thread, text }];
+      }),
     "draft.set": ({ topic: name, thread, text }) => {
       world.drafts.set(`${joined(name)} ${thread ?? ""}`, text);
       return null;

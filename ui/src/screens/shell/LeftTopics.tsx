@@ -14,7 +14,7 @@ import { useView } from "../../stores/app/view";
 import { usePoll } from "../../components/usePoll";
 
 /** `chosen` is the topic on screen. */
-/** No event tells that a topic which was left is erased. It is asked for more often while it is on screen. */
+/** A node of 0.5.0 does not tell that a left topic is erased. It is asked for more often while it is on screen. */
 const ASK_MS = 30_000;
 const ASK_SOON_MS = 2000;
 

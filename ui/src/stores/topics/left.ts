@@ -15,7 +15,8 @@ export const useLeft = create<LeftStore>((set) => ({
   ...standingQuery(read, {
     start: "later",
 
-    on: JOINS,
+    // The node tells of an erased topic as of a changed name.
+    on: [...JOINS, "names"],
     show: (topics) => set({ topics }),
   }),
 }));

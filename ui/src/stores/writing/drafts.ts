@@ -2,11 +2,10 @@
 // page's storage has a copy, so that a draft outlasts a reload while the node is out of reach.
 import { create } from "zustand";
 import * as ipc from "../../ipc";
-import type { PostView, FoundSecret, TopicId } from "../../ipc/bindings";
+import type { DraftView, PostView, FoundSecret, TopicId } from "../../ipc/bindings";
 import { isStrings, isTexts, keep, kept } from "../app/storage";
 import { useTopics } from "../topics/topics";
-import { onGap, onNews } from "../app/news";
-import { paced } from "../../domain/pace";
+import { standingQuery } from "../app/queries";
 
 export type Destination = { topic: TopicId; root: string | null };
 
@@ -158,14 +157,25 @@ export const useDrafts = create<DraftStore>((set, get) => ({
   },
 }));
 
-/** Loads the drafts that this page holds: another screen may have sent or changed them. */
-const lookAtHeld = paced(LOOK_MS, () => {
+/** Loads each draft that differs from the node's list. `look` knows whether the user has typed there meanwhile. */
+function lookAtOthers(listed: readonly DraftView[]): void {
   const { texts, look } = useDrafts.getState();
-  return Promise.all(Object.keys(texts).map(look));
-});
+  const ofNode = new Map(
+    listed.map((one) => [draftKey({ topic: one.topic_id, root: one.thread }), one.text]),
+  );
+  for (const key of new Set([...ofNode.keys(), ...Object.keys(texts)])) {
+    if (ofNode.get(key) !== texts[key]) void look(key);
+  }
+}
 
-onGap(lookAtHeld);
-onNews((_news, events) => events.some(({ changed }) => changed === "drafts") && lookAtHeld());
+standingQuery(ipc.drafts, {
+  start: "later",
+  on: ["drafts"],
+  paceMs: LOOK_MS,
+  show: lookAtOthers,
+  // A draft that was sent elsewhere must go even without the list.
+  fail: () => lookAtOthers([]),
+});
 
 export function ask(key: string, question: Question): void {
   useDrafts.setState(({ questions }) => ({ questions: { ...questions, [key]: question } }));

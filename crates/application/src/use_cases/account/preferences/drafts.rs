@@ -19,7 +19,7 @@ use crate::{
     engine::{EntryWrite, TopicHandle},
     ports::draft_keys::{LOCAL, SHARED_BY_ID, SHARED_BY_NAME},
     use_cases::devices::known_devices::Record,
-    views::Changed,
+    views::{Changed, DraftView},
 };
 
 /// Whether this key of the devices' topic is that of a shared draft.
@@ -51,6 +51,25 @@ impl Reader<'_> {
         }
         let is_cleared = self.local().was_written(PENDING.join(&key)).await?;
         Ok(is_cleared.then(String::new))
+    }
+
+    /// The drafts of the joined topics. It leaves out a shared draft whose key has only the name of its topic.
+    pub(crate) async fn drafts(&self) -> Result<Vec<DraftView>, Failure> {
+        let joined = self.book.list_joined().await?;
+        let texts = self.current(SHARED_BY_ID).await?;
+        let drafts = texts.into_iter().filter_map(|(key, text)| {
+            let (topic, thread) = match key.split_once('\n') {
+                Some((topic, root)) => (topic, Some(root.parse().ok()?)),
+                None => (key.as_str(), None),
+            };
+            let topic_id = joined.iter().find(|it| it.id.to_string() == topic)?.id;
+            (!text.is_empty()).then_some(DraftView {
+                topic_id,
+                thread,
+                text,
+            })
+        });
+        Ok(drafts.collect())
     }
 
     /// Returns the draft that an earlier release has shared. Its key may have the topic's id or the topic's name, and

@@ -12,7 +12,7 @@ use crate::{
         topic_names::{SPELLING_KEY, spelling_of},
     },
     use_cases::context::{Running, Stored},
-    views::{AuthorView, NotifyLevel, TopicPreferences},
+    views::{AuthorView, DraftView, NotifyLevel, TopicPreferences},
 };
 
 impl Stored {
@@ -23,6 +23,10 @@ impl Stored {
     ) -> Result<Option<String>, Failure> {
         let topic = self.find_readable(topic).await?.id;
         self.preferences().await?.draft(topic, thread).await
+    }
+
+    pub(crate) async fn list_drafts(&self) -> Result<Vec<DraftView>, Failure> {
+        self.preferences().await?.drafts().await
     }
 
     pub(crate) async fn list_topic_preferences(&self) -> Result<Vec<TopicPreferences>, Failure> {
