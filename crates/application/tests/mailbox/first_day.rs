@@ -322,6 +322,22 @@ async fn a_clock_that_is_a_year_ahead_for_one_run_closes_no_invite() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_guest_whose_clock_was_a_year_ahead_uses_the_same_invite_again() {
+    let world = World::default();
+    let [mut aya] = world.family_using(&[ONE]).await;
+    let invite = visit(&world, &mut aya, invite).await;
+    let mut oma = world.new_person();
+    oma.clock.set_ahead_ms(365 * DAY_MS);
+    let try_it = async |it: &Person| {
+        it.client().accept(&invite.ticket).await.expect("accepted");
+    };
+    world.sit(&mut oma, try_it).await;
+    oma.clock.set_ahead_ms(0);
+    visit(&world, &mut oma, async |it| accept(it, &invite).await).await;
+    assert_eq!(world.sit(&mut aya, members).await, people([&aya, &oma]));
+}
+
+#[tokio::test(start_paused = true)]
 async fn neither_a_leave_nor_a_member_who_tries_it_ends_an_invite() {
     let world = World::default();
     let [mut aya, mut ken, mut jun] = world.family_using(&[ONE]).await;

@@ -335,14 +335,17 @@ impl Person {
     }
 
     pub async fn device(&self) -> DeviceId {
-        let own = self.client().own_devices().await.expect("listed").devices;
-        own.iter().find(|it| it.is_this).expect("this one").device
+        DeviceId(self.device_key().await.author().0)
+    }
+
+    async fn device_key(&self) -> FakeIdentity {
+        let keys = open_or_create_keys(self.profile.vault.as_ref(), true).await;
+        FakeIdentity::from_secret(&keys.expect("the keys").device_key)
     }
 
     /// What this person's device key opens of these parcels, in any of their topics.
     pub async fn open(&self, parcels: Vec<SignedEvent>) -> Vec<Contents> {
-        let keys = open_or_create_keys(self.profile.vault.as_ref(), true).await;
-        let device = FakeIdentity::from_secret(&keys.expect("the keys").device_key);
+        let device = self.device_key().await;
         let mut opened = Vec::new();
         for stored in self.profile.book().groups().await.expect("the topics") {
             let tweak = Tweak::for_address(stored.group, DeviceId(device.author().0));

@@ -276,8 +276,8 @@ causes! {
     NoMemberOnline = "no_member_online",
         en = "no member of a private topic has answered this device yet",
         ja = "ある非公開トピックのメンバーから、まだ応答がありません",
-        remedy_en = "ask a member to start kukuri; yours keeps trying while it runs. If your invite never expires, that must be the person who made it, or a member who was connected then; otherwise ask for an invite that expires",
-        remedy_ja = "メンバーに kukuri の起動を頼んでください。こちらは動いている間、接続を試み続けます。期限のない招待では、作った人か、そのとき接続していたメンバーの起動が必要です。それが無理なら、期限のある招待を頼んでください";
+        remedy_en = "ask a member to start kukuri, best the one who invited you; yours keeps trying while it runs",
+        remedy_ja = "メンバー（できれば招待してくれた人）に kukuri の起動を頼んでください。こちらは動いている間、接続を試み続けます";
 
     /// Members speak another version of the protocol.
     OtherVersion = "other_version",
