@@ -49,6 +49,8 @@ async function quit({ node, page }: Person): Promise<void> {
 /** Starts the person's kukuri, shows the topic, and quits after `act`. */
 async function visit(person: Person, act: (page: Page) => Promise<void>): Promise<void> {
   await person.node.start();
+  // A node answers before it has started its topics.
+  await expect.poll(() => viewAt(person.node), OFTEN).toBeDefined();
   await person.page.goto(person.node.url + (await person.node.pathOf(topic)));
   await act(person.page);
   await quit(person);

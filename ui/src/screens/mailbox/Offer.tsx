@@ -1,5 +1,5 @@
 // Offers the mailbox where a user misses one. It must name every server before a press makes the node contact it.
-import { Button } from "../../components/Button";
+import { Button, LinkButton } from "../../components/Button";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
 import { useHasPassed } from "../../components/useHasPassed";
@@ -20,11 +20,7 @@ export function MailboxLink({ topic }: { topic: TopicView }) {
   const p = useText().mailbox.offer;
   if (!lacksMailbox(topic)) return null;
   const open = () => useView.getState().setOverlay({ kind: "mailbox", topic: topic.id });
-  return (
-    <button type="button" className="link" onClick={open}>
-      {p.open}
-    </button>
-  );
+  return <LinkButton onClick={open}>{p.open}</LinkButton>;
 }
 
 type OfferProps = {

@@ -1,7 +1,7 @@
 // Above the posts: who has joined by the user's invite, and which invites have to be sent again.
 // Must never say that kukuri may be closed while any change of this device is not in the mailbox.
 import { useState } from "react";
-import { Button } from "../../components/Button";
+import { Button, LinkButton } from "../../components/Button";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { Told } from "../../components/Told";
 import { useAsking } from "../../components/useAsking";
@@ -48,13 +48,9 @@ function Admitted({ topic, people, isInMailbox }: AdmittedProps) {
           <Told text={p.admitted(people.map((person) => called(person, t)))} />
         </p>
         <p>{canClose ? p.inMailbox : p.keepRunning}</p>
-        <button
-          type="button"
-          className="link"
-          onClick={() => useView.getState().setOverlay({ kind: "words", topic })}
-        >
+        <LinkButton onClick={() => useView.getState().setOverlay({ kind: "words", topic })}>
           {words.compare}
-        </button>
+        </LinkButton>
       </Notice>
     </div>
   );

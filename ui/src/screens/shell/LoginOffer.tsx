@@ -1,5 +1,6 @@
 // Offers to start kukuri when the user logs in, because each hour of running makes a meeting likelier.
 import { Power } from "lucide-react";
+import { LinkButton } from "../../components/Button";
 import { useText } from "../../i18n";
 import { endLoginOffer, useLoginOffer } from "../../stores/app/login-offer";
 import { useSettings } from "../../stores/app/settings";
@@ -27,12 +28,8 @@ export function LoginOffer() {
       <div>
         <p>{p.why}</p>
         <div className="reminder-links">
-          <button type="button" className="link" onClick={() => void accept()}>
-            {t.closed.startAtLogin}
-          </button>
-          <button type="button" className="link" onClick={endLoginOffer}>
-            {p.no}
-          </button>
+          <LinkButton onClick={() => void accept()}>{t.closed.startAtLogin}</LinkButton>
+          <LinkButton onClick={endLoginOffer}>{p.no}</LinkButton>
         </div>
       </div>
     </div>
