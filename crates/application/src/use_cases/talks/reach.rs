@@ -12,6 +12,7 @@ use crate::{
         TopicHandle,
         requests::{Answer, all_received, newest_request},
         talks::all_talks,
+        topic_names::is_talk_name,
     },
     views::Standing,
 };
@@ -36,7 +37,8 @@ impl Talks {
     /// Fails if `topic` is a talk that has ended.
     pub(crate) async fn refuse_ended(&self, topic: &TopicHandle) -> Result<(), Failure> {
         // A device that waits keeps its messages for the next talk, and one that is out cannot write anyway.
-        if standing_in(topic) != Some(Standing::In) {
+        // Every post comes through here, and the name spares other topics a read of the store.
+        if !is_talk_name(&topic.name()) || standing_in(topic) != Some(Standing::In) {
             return Ok(());
         }
         let Some(talk) = self.talk_of(topic).await? else {
