@@ -11,9 +11,13 @@ use kukuri_node::{Settings, config::NetworkMode};
 
 /// The adapter, and the relays to suggest. Contacts none.
 pub(crate) fn services(settings: &Settings, https: &HttpsConfig) -> MailboxServices {
+    let config = relays_config(settings, https);
+    // A node that dials no relay must not offer one.
+    let mut suggested = settings.mailbox.suggested.clone();
+    suggested.retain(|_| config.is_enabled);
     MailboxServices {
-        relays: Arc::new(WebSocketRelays::new(relays_config(settings, https))),
-        suggested: settings.mailbox.suggested.clone(),
+        relays: Arc::new(WebSocketRelays::new(config)),
+        suggested,
     }
 }
 

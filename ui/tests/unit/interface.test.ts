@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import { INTERFACE } from "../../src/ipc/bindings";
 
 /** The number, and the hash of the bindings for which it was last considered. */
-const CONSIDERED = { interface: 1, bindings: "0da045cc7a29d21d" };
+const CONSIDERED = { interface: 1, bindings: "0e4fea91e3c2984f" };
 
 const ADVICE =
   "The bindings have changed. Pages of earlier releases must go on working, so only add to them. " +

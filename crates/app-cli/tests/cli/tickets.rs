@@ -32,7 +32,7 @@ fn accept(home: &Home, input: &str) -> Said {
 fn a_ticket_lets_people_in_from_a_mail_or_from_the_whole_output() {
     let (aoi, _) = inviter();
     let _node = up(&aoi);
-    let invite = says(&aoi, &["topic", "invite", "family", "--qr"]);
+    let invite = says(&aoi, &["topic", "invite", "family", "--many", "--qr"]);
     let [ken, mika] = [Home::new(), Home::new()];
     accept(&ken, &format!("{}{}", invite.err, invite.out)).check(0, &[]);
     // As Notepad saves it under "Unicode".

@@ -127,6 +127,7 @@ pub struct EntryQuery {
     #[cfg_attr(feature = "typescript", ts(as = "Option<String>", optional))]
     pub containing: String,
     /// Only those after this key.
+    #[serde(default)]
     pub after: Option<EntryKey>,
     /// How many at most, up to [`PAGE_ENTRIES_MAX`].
     pub limit: u32,

@@ -224,7 +224,11 @@ async fn switching_off_erases_the_parcels_ends_the_dots_of_others_and_contacts_n
                     .flush_mailbox(home(), 5_000)
                     .await
                     .expect("flushed");
-                assert_eq!(view, MailboxView::default());
+                let off = MailboxView {
+                    is_off: true,
+                    ..MailboxView::default()
+                };
+                assert_eq!(view, off);
             }
         })
         .await;

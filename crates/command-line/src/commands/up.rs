@@ -204,6 +204,8 @@ fn line_of(event: &NodeEvent, authors: &HashMap<PeerId, AuthorView>) -> Option<S
         TopicEvent::Invited { author } => render::invited(author),
         TopicEvent::TopicJoined => say!("you joined the topic", "トピックに参加しました"),
         TopicEvent::TopicLeft => say!("you left the topic", "トピックから退出しました"),
+        // With a topic, it only asks a screen to read that topic again.
+        TopicEvent::Resync if event.topic_id.is_some() => return None,
         TopicEvent::Resync => say!(
             "some events were not shown, the output was too slow",
             "出力が追いつかず、一部の出来事を表示していません"

@@ -68,8 +68,8 @@ async fn follow(
                 continue;
             }
             TopicEvent::Resync => say!(
-                "some messages were skipped because the output was too slow",
-                "出力が追いつかず、一部のメッセージを飛ばしました"
+                "some messages may not be shown here; to see them all, type read",
+                "一部のメッセージがここに表示されていないかもしれません。すべて見るには read と入力してください"
             ),
             TopicEvent::TopicLeft => say!(
                 "you left #{topic}",

@@ -220,19 +220,18 @@ impl Choices {
         }
     }
 
-    /// Copies the choices for `old` to `new`, the topic that replaces it after a theft, unless `new` has choices
-    /// already.
+    /// Copies the choices for `old` to `new`, the topic that replaces it after a theft, unless the user has
+    /// answered for `new` already.
     pub(crate) fn carry_over(&mut self, old: TopicId, new: GroupId) {
-        if let Some(old) = self.get(old)
-            && self.get(new.local_id()).is_none()
+        let own = self.get(new.local_id());
+        if own.is_none_or(|own| own.answers().is_none())
+            && let Some(old) = self.get(old).cloned()
         {
-            self.topics.push(TopicChoice {
-                group: new.0,
-                clearing: BTreeSet::new(),
-                left: BTreeSet::new(),
-                invited: None,
-                ..old.clone()
-            });
+            let new = self.entry(new);
+            new.chosen = old.chosen;
+            new.inherited = old.inherited;
+            new.declined = old.declined;
+            new.is_off = old.is_off;
         }
     }
 

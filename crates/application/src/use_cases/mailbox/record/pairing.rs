@@ -25,7 +25,7 @@ pub(crate) struct Answers {
 }
 
 impl TopicChoice {
-    fn answers(&self) -> Option<Answers> {
+    pub(super) fn answers(&self) -> Option<Answers> {
         let answers = Answers {
             chosen: self.chosen.clone(),
             declined: self.declined.clone(),

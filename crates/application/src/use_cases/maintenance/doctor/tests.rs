@@ -222,7 +222,8 @@ impl RemoteNode for LonelyNode {
                 "version": "1.2.3", "profile": "default", "peer_id": peer_id, "key_store": key_store,
                 "author": { "pubkey": author, "npub": author.npub(), "name": null },
                 "pid": 1, "uptime_ms": 0, "listen": [BIND], "addresses": [],
-                "topics": [self.explained.topic],
+                "topics": [self.explained.topic], "clock": kukuri_domain::ClockView::default(),
+                "traffic": crate::views::TrafficView::default(), "process": crate::views::ProcessView::default(),
                 "discovery": {
                     "dht": { "enabled": true, "bootstrapped": true, "table_nodes": 99 },
                     "mdns": { "enabled": true },

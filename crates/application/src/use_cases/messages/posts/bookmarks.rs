@@ -26,6 +26,7 @@ pub struct BookmarkQuery {
     /// The most bookmarks to return, up to [`PAGE_POSTS_MAX`].
     pub limit: u32,
     /// Only posts that were bookmarked before this time.
+    #[serde(default)]
     pub before: Option<UnixMs>,
 }
 

@@ -47,8 +47,10 @@ pub struct ReadQuery {
     /// The most posts to return, up to [`PAGE_POSTS_MAX`].
     pub limit: u32,
     /// Only posts before this point. `None` asks for the newest.
+    #[serde(default)]
     pub before: Option<Before>,
     /// Only posts of this author.
+    #[serde(default)]
     pub author: Option<AuthorId>,
     /// Only the first posts of threads, and answers to posts that are not here.
     #[serde(default)]

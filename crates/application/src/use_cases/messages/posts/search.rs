@@ -30,10 +30,12 @@ pub struct FindQuery {
     /// Words that must all occur.
     pub text: String,
     /// The topic to search. `None` searches all joined topics.
+    #[serde(default)]
     pub topic: Option<TopicRef>,
     /// The most posts to return, up to [`PAGE_POSTS_MAX`].
     pub limit: u32,
     /// Only posts before this time.
+    #[serde(default)]
     pub before: Option<UnixMs>,
 }
 

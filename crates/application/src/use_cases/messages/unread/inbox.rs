@@ -35,6 +35,7 @@ pub struct InboxQuery {
     /// The greatest number of items, up to [`PAGE_POSTS_MAX`].
     pub limit: u32,
     /// Only what was written before this time.
+    #[serde(default)]
     pub before: Option<UnixMs>,
 }
 
