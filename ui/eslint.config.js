@@ -72,6 +72,14 @@ export default tseslint.config(
     { files: ["src/ipc/**"], rules: { "no-restricted-imports": "off" } },
     {
         files: ["src/components/**"],
-        rules: { "no-restricted-syntax": ["error", NO_MARKUP, NO_AUTOCOMPLETE, NO_INLINE_READ, NO_SCREEN] },
+        rules: {
+            "no-restricted-syntax": [
+                "error",
+                NO_MARKUP,
+                NO_AUTOCOMPLETE,
+                NO_INLINE_READ,
+                NO_SCREEN,
+            ],
+        },
     },
 );
