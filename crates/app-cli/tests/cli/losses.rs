@@ -202,6 +202,7 @@ fn slow_a_script_removes_a_server_without_giving_up_the_topic() {
     let (mika, _mika) = owner();
     let ken = member(&mika, "ken");
     let _ken = up(&ken);
+    ticket(&mika, &[]);
     let (_phone, node) = phone_of(&mika, "--limited");
     until("the phone has said what it holds", || {
         devices(&mika)["devices"][1]["has_no_owner_keys"] == true
@@ -211,7 +212,7 @@ fn slow_a_script_removes_a_server_without_giving_up_the_topic() {
     ok(&mika, &["device", "remove", "phone", "--yes"]);
     let list = || ok(&mika, &["device", "list"]).out;
     give_all_clear(&mika);
-    until("Ken's invite is the last open one", || {
+    until("an invite is still open", || {
         list().contains("[ ] #family: the thief may have read invites")
     });
     ok(&mika, &["topic", "invites", "revoke", "family", "all"]);

@@ -124,7 +124,12 @@ fn slow_the_tick_waits_for_a_computer_that_was_off_and_browsers_are_signed_out()
 
     pair_with(&desktop, &office, &["--full"]);
     let _office = serve(&office);
-    wait_for_list(&desktop, TICK);
+    // In the office's browser, the thief may have read an invite that Mika's device keeps.
+    wait_for_list(&desktop, "invites that another device keeps");
+    until("Mika's revocation ticks the line", || {
+        ok(&mika, &["topic", "invites", "revoke", "family", "all"]);
+        list(&desktop).contains(TICK)
+    });
     at_office.follow(&office);
     assert!(!at_office.is_let_in());
 }

@@ -300,11 +300,9 @@ fn slow_after_one_has_left_the_other_accepts_a_new_talk_and_keeps_the_old_one() 
         inbox.contains("aoi wants to restart your direct message") && inbox.contains(words),
         "{inbox}"
     );
-    says(&ken, &["post", "@aoi", "unheard"]).check(0, &["aoi wants to restart"]);
+    says(&ken, &["post", "@aoi", "unheard"]).check(9, &["aoi wants to restart", "is over"]);
     assert_eq!(json_of(&ken, &["talk", "aoi"])["id"], asked["id"]);
-    let mut kept = texts(&ken, &id_of(&old));
-    kept.sort();
-    assert_eq!(kept, ["old words", "unheard"]);
+    assert_eq!(texts(&ken, &id_of(&old)), ["old words"]);
 }
 
 #[test]
