@@ -52,11 +52,15 @@ pub(in crate::scenarios) async fn join(options: Options) -> anyhow::Result<Repor
         let mut day = Day { way, times };
         let told = day.tell(&mut stage.nodes).await;
         told.with_context(|| format!("{way:?}, after {:?}", day.times))?;
-        for node in &stage.nodes {
+        for (node, reader) in stage.nodes.iter().zip(PEOPLE) {
             let read = run(node, &["read", TOPIC]).await?;
-            // Each name stands before a message, and in it.
-            let has_all = PEOPLE.iter().all(|name| read.matches(name).count() >= 2);
-            report.check(Check::new(format!("{way:?}: one reads all three"), has_all));
+            // Another person's name stands before their message, and in it.
+            let has = |name: &&str| read.matches(name).count() == 1 + usize::from(*name != reader);
+            let has_all = PEOPLE.iter().all(has);
+            report.check(Check::new(
+                format!("{way:?}: {reader} reads all three"),
+                has_all,
+            ));
         }
         for (step, took) in day.times {
             // The target is for an optimised program.
