@@ -225,7 +225,7 @@ impl RemoteNode for LonelyNode {
                 "topics": [self.explained.topic], "clock": kukuri_domain::ClockView::default(),
                 "traffic": crate::views::TrafficView::default(), "process": crate::views::ProcessView::default(),
                 "discovery": {
-                    "dht": { "enabled": true, "bootstrapped": true, "table_nodes": 99 },
+                    "dht": { "enabled": true, "bootstrapped": true, "table_nodes": 99, "traffic": crate::views::TrafficView::default() },
                     "mdns": { "enabled": true },
                     // A test asks for a relay with a limit by the topic's name.
                     "relay": { "enabled": true, "connected": is_limited, "limited": is_limited },
