@@ -64,6 +64,7 @@ test.describe("on a phone", () => {
     await ken.meet(mika, "family");
     await mika.signIn(page);
     const reminder = page.locator(".reminder", { hasText: "have no backup" });
+    await reminder.getByRole("button", { name: "Set up backups" }).click();
     await expect(reminder).toContainText("Open kukuri on your computer");
     await expect(reminder.locator("code")).toHaveCount(0);
     await reminder.getByRole("button", { name: "Remind me in a week" }).click();

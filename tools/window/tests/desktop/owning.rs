@@ -8,6 +8,7 @@ use kukuri_harness::node::eventually;
 use kukuri_window_harness::window::{AppProfile, Screen, Window};
 
 use super::{
+    devices::says,
     keep,
     names::{choose, kukuri},
 };
@@ -43,7 +44,7 @@ async fn desktop_an_owner_names_an_admin_leaves_and_returns() -> anyhow::Result<
     let at_ken = Window::open(&screen, &ken).await?;
     at_ken.named("New message or topic").await?;
     let ticket = kukuri(&mika, &["topic", "invite", "family"]).await?;
-    kukuri(&ken, &["topic", "accept", ticket.trim(), "--yes"]).await?;
+    says(&ken, &["topic", "accept", "--yes"], &ticket).await?;
     let invite = ["topic", "invite", "family"];
     ensure!(kukuri(&ken, &invite).await.is_err(), "he is no admin yet");
 
