@@ -75,7 +75,9 @@ macro_rules! worded {
             /// The text in every language.
             pub fn words(&self) -> $crate::language::Words {
                 match self {
-                    $(Self::$variant $({ $($field),* })? => $($crate::words!($en, $ja))? $($words)?,)*
+                    $(Self::$variant $({ $($field),* })? => {
+                        $($crate::language::Words::new(format!($en), format!($ja)))? $($words)?
+                    })*
                 }
             }
         }

@@ -23,7 +23,6 @@ use super::jobs::Jobs;
 use crate::{
     Failure,
     engine::{reserved_keys::find_reserved, topic_names::SPELLING_KEY},
-    use_cases::lookup::rosters::group_of,
 };
 
 /// The entries that a newcomer gets whatever their age.
@@ -44,7 +43,7 @@ impl Jobs {
         // Anybody who has the ticket can write a request.
         let requests = requests.filter_map(|event| event.verify().ok());
         let (joins, mut profiles): (Vec<_>, Vec<_>) = requests.partition(|it| it.is_statement());
-        let group = group_of(&topic)?;
+        let group = topic.group().ok_or_else(Failure::closed)?;
         let askers =
             joins
                 .iter()

@@ -15,8 +15,7 @@ use super::NOTICES;
 use crate::{
     Failure,
     catalogue::problems::PostProblem,
-    engine::TopicHandle,
-    engine::reserved_keys::find_reserved,
+    engine::{TopicHandle, reserved_keys::find_reserved},
     use_cases::context::Stored,
     views::{TimerView, topic_parts::TimerDetails},
 };
