@@ -6,7 +6,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    codec::encode_body, event::DeviceId, limits::PROPOSED_RELAYS_MAX, mailbox::RelayUrl,
+    codec::encode_body, event::DeviceId, limits::PROPOSED_RELAYS_MAX, relay_url::RelayUrl,
     shared_text::SharedText,
 };
 

@@ -15,7 +15,7 @@ use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
 use super::{Call, Claim, InviteKey, KeySignature, MemberKey, SignerKey};
 use crate::{
     event::{AuthorId, DeviceId, Draft, ShapeError, VerifiedEvent},
-    mailbox::{Address, Tweak},
+    mailbox_address::{Address, Tweak},
     peer::PeerId,
     topic::GroupId,
 };
