@@ -210,9 +210,9 @@ impl RemoteNode for LonelyNode {
             Request::Explain { .. } => json!(self.explained),
             Request::Peers { .. } => json!([]),
             Request::DeviceList => json!({
-                "devices": [], "topics": 1, "can_add": true,
+                "devices": [], "topics": 1, "can_add": true, "is_closed": false, "is_removed": false,
                 "checklist": {
-                    "removed": [], "lines": [], "open_requests": [],
+                    "removed": [], "lines": [], "open_requests": [], "elsewhere": [], "still_in": [],
                     // A test asks for an open checklist by the topic's name.
                     "unpaired": Vec::from_iter((self.explained.topic.name.as_str() == "lost").then_some(peer_id)),
                 },
