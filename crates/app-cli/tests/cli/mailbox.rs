@@ -140,6 +140,22 @@ fn slow_a_mailbox_server_that_is_not_allowed_or_not_reached_changes_nothing() {
     assert_eq!(mailbox(&home)["is_on"], false);
 }
 
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_topic_whose_mailbox_fails_is_made_and_the_command_says_so() {
+    let home = named("mika");
+    let server = Listener::new();
+    let allow = server.allow();
+    let suggested = format!("mailbox.suggested={}", server.url());
+    drop(server);
+    let create = ["topic", "create", "family", "--mailbox"];
+    let settings = ["--set", &allow, "--set", &suggested];
+    let said = says(&home, &[create, settings].concat());
+    said.check(9, &["the topic is made", "no server was added"]);
+    assert!(!said.err.contains("nothing was changed"), "{said:?}");
+    assert_eq!(mailbox(&home)["is_on"], false);
+}
+
 #[cfg(unix)]
 #[test]
 #[ignore = "starts the program: cargo xtask test slow"]

@@ -27,7 +27,7 @@ problems! {
             "none of the suggested servers can hold the mailbox now. {relay}: {why}",
             "候補のサーバーは、いまはどれもメールボックスに使えません。{relay}: {why}",
             remedy = MailboxRemedy::ChooseOtherRelay,
-            note = ("nothing was changed", "何も変更していません");
+            note = ("no server was added", "サーバーは追加していません");
         NoRelaySuggested => NotFound,
             "the setting `mailbox.suggested` names no server that this node can add",
             "設定 `mailbox.suggested` に、追加できるサーバーがありません",
