@@ -63,6 +63,7 @@ type NewsListener = (news: News, events: readonly node.NodeEvent[]) => void;
 type GapListener = (topic: node.TopicId | null) => unknown;
 
 const newsListeners = new Set<NewsListener>();
+const overtakingListeners = new Set<(news: News) => void>();
 const gapListeners = new Set<GapListener>();
 
 function listen<T>(listeners: Set<T>, listener: T): () => void {
@@ -76,17 +77,26 @@ export const onNews = (listener: NewsListener) => listen(newsListeners, listener
 /** Calls back when any post of a topic may have changed without an event of its own. */
 export const onGap = (listener: GapListener) => listen(gapListeners, listener);
 
+/** Calls back for a batch that came during a read, once the stores hold the answer, which may be older. */
+export const onOvertakingNews = (listener: (news: News) => void) =>
+  listen(overtakingListeners, listener);
+
 /** The answer of `read`, and the news that came meanwhile. The answer may be older than these. */
+export async function withAllNews<T>(read: () => Promise<T>): Promise<[T, News[]]> {
+  const told: News[] = [];
+  const answer = await read().finally(onNews((news) => told.push(news)));
+  // The caller stores the answer before a timer fires.
+  for (const news of told) setTimeout(() => overtakingListeners.forEach((tell) => tell(news)));
+  return [answer, told];
+}
+
+/** The same with the news of one topic. */
 export async function withNews<T>(
   topic: node.TopicId,
   read: () => Promise<T>,
 ): Promise<[T, TopicNews[]]> {
-  const told: TopicNews[] = [];
-  const stop = onNews((news) => {
-    const part = news.get(topic);
-    if (part !== undefined) told.push(part);
-  });
-  return [await read().finally(stop), told];
+  const [answer, told] = await withAllNews(read);
+  return [answer, told.flatMap((news) => news.get(topic) ?? [])];
 }
 
 export function publishEvents(events: readonly node.NodeEvent[]): void {

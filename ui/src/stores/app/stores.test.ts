@@ -242,6 +242,18 @@ describe("news", () => {
     ]);
   });
 
+  it("that overtake a read are applied to the posts that it brings", async () => {
+    const post = mock.world.posts.get("mesh-lab")?.at(-1);
+    if (post === undefined) throw new Error("posts are there");
+    const opening = useTimeline.getState().open(topicId("mesh-lab"), 0, AYA.pubkey);
+    applyEvents([{ topic: "mesh-lab", type: "post_changed", id: post.event.id }]);
+    await opening;
+    await vi.advanceTimersByTimeAsync(120);
+    expect(called("posts").map((call) => call.args)).toEqual([
+      { topic: "mesh-lab", ids: [post.event.id] },
+    ]);
+  });
+
   it("of a resync read again what is shown, once", async () => {
     await useTimeline.getState().open(topicId("mesh-lab"), 0, AYA.pubkey);
     // The search for mentions reads only the unread posts.

@@ -6,7 +6,7 @@ import { compared, writtenAt } from "../../domain/post";
 import { withCopies, withNames, without, withStates } from "../../domain/window";
 import * as ipc from "../../ipc";
 import type { AppError, PostView, TopicView } from "../../ipc/bindings";
-import { onNews, type News, type TopicNews } from "../app/news";
+import { onNews, withAllNews, type News, type TopicNews } from "../app/news";
 import { useArrangement } from "../topics/arrangement";
 import { keep, kept } from "../app/storage";
 import { useTopics } from "../topics/topics";
@@ -106,16 +106,12 @@ export const useHome = create<HomeStore>((set, get) => {
       const older = await page(topic, held.at(-1)?.event.id ?? null);
       byTopic[topic] = { ...older, posts: [...held, ...older.posts] };
     };
-    const told: News[] = [];
-    const stop = onNews((news) => told.push(news));
-    try {
+    const [, told] = await withAllNews(async () => {
       for (let lacking = topics.map(({ id }) => id); lacking.length > 0;) {
         await Promise.all(lacking.map(readOlder));
         ({ lacking } = merged(byTopic, get().limit));
       }
-    } finally {
-      stop();
-    }
+    });
     return told.reduce(appliedToAll, byTopic);
   };
   const query = screenQuery();

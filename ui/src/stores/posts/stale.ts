@@ -9,7 +9,7 @@ import * as ipc from "../../ipc";
 import type { PostView } from "../../ipc/bindings";
 import { dropPosts, showCopies } from "./copies";
 import { useHome } from "./home";
-import { onGap, onNews, type TopicNews } from "../app/news";
+import { onGap, onNews, onOvertakingNews, withAllNews, type News, type TopicNews } from "../app/news";
 import { useView } from "../app/view";
 import { destinationOf, useDrafts } from "../writing/drafts";
 import { useSearch } from "./search";
@@ -97,8 +97,12 @@ function collectStale(topic: string, news: TopicNews): void {
   collect(topic, [...stale, ...shownElsewhere(topic).filter(({ event }) => changed.has(event.id))]);
 }
 
+const collectAllStale = (news: News) => news.forEach((part, topic) => collectStale(topic, part));
+
 // The stores that this file imports have applied the news by then.
-onNews((news) => news.forEach((part, topic) => collectStale(topic, part)));
+onNews(collectAllStale);
+// An event may concern a post that was still on its way.
+onOvertakingNews(collectAllStale);
 
 // Any of the missed events may have been a deletion.
 onGap((topic) => {
@@ -126,7 +130,7 @@ async function readAgain(topic: string, ids: string[]): Promise<void> {
   try {
     while (ids.length > 0) {
       const asked = ids.splice(-PAGE);
-      const read = await ipc.readSome(topic, asked);
+      const [read] = await withAllNews(() => ipc.readSome(topic, asked));
       showCopies(topic, read);
       const gone = new Set(asked);
       for (const post of read) gone.delete(post.event.id);

@@ -9,7 +9,7 @@ import { PAGE, type Window } from "../../domain/window";
 import * as ipc from "../../ipc";
 import type { AppError, PostView } from "../../ipc/bindings";
 import { useLink } from "../app/link";
-import { onGap, onNews, withNews, type TopicNews } from "../app/news";
+import { onGap, onNews, withAllNews, withNews, type TopicNews } from "../app/news";
 import { seenOf } from "./seen";
 import { useToasts, whileIn } from "../app/toasts";
 
@@ -298,7 +298,7 @@ export const useTimeline = create<TimelineStore>((set, get) => {
       if (loading !== null || !window.hasOlder || first === undefined) return;
       put(topic, { loading: "older" });
       try {
-        const read = await page(topic, first.event.id);
+        const [read] = await withAllNews(() => page(topic, first.event.id));
         put(topic, { window: windows.withOlder(of(topic).window, read, PAGE), loading: null });
       } catch (thrown) {
         failed(topic, thrown);
@@ -350,7 +350,7 @@ export const useTimeline = create<TimelineStore>((set, get) => {
         }
         put(topic, { window: windows.withGapBelow(window) });
         // Anywhere among those that are held, posts may have come, changed or gone.
-        const read = await readAcross(topic, window.posts);
+        const [read] = await withAllNews(() => readAcross(topic, window.posts));
         const gone = new Set(window.posts.map(idOf));
         for (const post of read) gone.delete(idOf(post));
         const copied = windows.withCopies(of(topic).window, read);
