@@ -40,6 +40,7 @@ const MEASURED: &[(&str, &str)] = &[
     ("kukuri-infra-pictures", "crates/infra-pictures/src"),
     ("kukuri-infra-keyring", "crates/infra-keyring/src"),
     ("kukuri-infra-metrics", "crates/infra-metrics/src"),
+    ("kukuri-infra-blossom", "crates/infra-blossom/src"),
     ("kukuri-infra-nostr", "crates/infra-nostr/src"),
     ("kukuri-infra-push", "crates/infra-push/src"),
 ];

@@ -361,6 +361,18 @@ pub const GROUPS: &[Group] = &[
         }),
     },
     Group {
+        name: "blossom",
+        about: "a real Blossom server takes our tokens, and refuses another key's deletion",
+        needs: &[C_COMPILER, CLANG],
+        stage: Stage::Release,
+        check: Check::Alone(|run| {
+            let args = ["test", "--locked"];
+            run.with_retry(|_| {
+                release::cargo_in(run.workspace, "crates/infra-blossom/reference", &args)
+            })
+        }),
+    },
+    Group {
         name: "sim",
         about: "1,000 simulated swarms with loss, cuts and kills keep every rule",
         needs: &[C_COMPILER],

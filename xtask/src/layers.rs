@@ -136,6 +136,11 @@ pub const LAYERS: &[Layer] = &[
         must_not_use: ADAPTED,
     },
     Layer {
+        package: "kukuri-infra-blossom",
+        may_know: &["kukuri-domain", "kukuri-ports"],
+        must_not_use: ADAPTED,
+    },
+    Layer {
         package: "kukuri-infra-metrics",
         may_know: &["kukuri-domain", "kukuri-application"],
         must_not_use: ADAPTED,
@@ -179,6 +184,7 @@ pub const LAYERS: &[Layer] = &[
             "kukuri-infra-db",
             "kukuri-infra-files",
             "kukuri-infra-keyring",
+            "kukuri-infra-blossom",
             "kukuri-infra-metrics",
             "kukuri-infra-nostr",
             "kukuri-infra-pictures",

@@ -95,13 +95,15 @@ pub use joining::{InviteNewsView, JoiningView};
 pub use kukuri_ports::{DhtView, DiscoveryView, MdnsView, RelayView, TrafficView};
 pub use kukuri_protocol::{
     discovery::{AttemptResult, AttemptView, SourceReasons, SourceState, SourceView},
-    mailbox::{Pause as MailboxPause, RelayState as MailboxRelayState},
+    mailbox::{
+        Pause as MailboxPause, RelayState as MailboxRelayState, uploads::FilesState as MailboxFiles,
+    },
     membership::Standing,
     session::{Arrival, Counters, FlowView, StalledView},
 };
 pub use mailbox::{
-    MailboxChangeView, MailboxFailure, MailboxGap, MailboxProposal, MailboxRelay, MailboxView,
-    SwitchedOnView, UnfitRelay,
+    FileServerView, FileServersView, MailboxChangeView, MailboxFailure, MailboxGap,
+    MailboxProposal, MailboxRelay, MailboxView, SwitchedOnView, TriedFileServer, UnfitRelay,
 };
 pub use members::{
     Access, DeviceView, HeardView, InviteView, LogEntryView, LogView, LogWhat, MemberChange,

@@ -744,10 +744,12 @@ const POST_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "kukuri scales a large picture down, and takes out where, when and with which camera it was\n\
          taken. A HEIC loses only its location. kukuri asks before it sends a location. Members fetch\n\
-         files from your node, so keep it running until somebody has them. A file has up to 4 GB.",
+         files from your node, so keep it running until somebody has them, or they are in the mailbox.\n\
+         A file has up to 4 GB.",
         "大きい画像は縮小し、撮影場所、日時、カメラの情報を取り除く。HEIC からは撮影場所だけを\n\
          取り除く。撮影場所が残るファイルは、送る前に確認する。メンバーはファイルを自分の\n\
-         ノードから取得するので、誰かが受け取るまでノードを動かしておく。ファイルは一つ 4 GB まで。",
+         ノードから取得するので、誰かが受け取るか、メールボックスに入るまでノードを動かしておく。\n\
+         ファイルは一つ 4 GB まで。",
     ),
     Examples(&[
         "kukuri topic join lobby",
@@ -1019,9 +1021,9 @@ const DEMO_EXAMPLES: AfterHelp = AfterHelp(&[
     ),
     Text(
         "With --internet it says whom it will ask, and waits for your consent. The report has times and \
-         causes, and no addresses or keys. It uses the DHT, the relays and the suggested mailbox servers of your configuration.",
+         causes, and no addresses or keys. It uses the DHT, the relays, the suggested mailbox servers and the file servers of your configuration.",
         "--internet を付けると、通信する相手を示して同意を待つ。報告には時間と原因が入り、アドレスや鍵は\
-         入らない。設定されている DHT、リレー、メールボックスの候補サーバーを使う。",
+         入らない。設定されている DHT、リレー、メールボックスの候補サーバー、ファイルサーバーを使う。",
     ),
     Examples(&[
         "kukuri demo",

@@ -341,6 +341,18 @@ pub const PARCEL_LIFE_MS_LEAST: u64 = 21 * 24 * 60 * 60_000;
 /// How long an event is kept in the mailbox while a member has not confirmed it, in milliseconds (90 days).
 pub const UNCONFIRMED_LIFE_MS: u64 = 90 * 24 * 60 * 60_000;
 
+/// Greatest size of all files of a post that go to file servers, in bytes.
+pub const UPLOAD_BYTES_MAX: u64 = 100 << 20;
+
+/// The most pointers that a post gets, which also limits how often its files are uploaded.
+pub const POST_POINTERS_MAX: usize = 8;
+
+/// The most file servers that a node uses.
+pub const FILE_SERVERS_MAX: usize = 8;
+
+/// The most posts for whose files a head has a receipt.
+pub const FILES_RECEIPTS_MAX: usize = 200;
+
 /// Greatest size of the JPEG in a small copy, in bytes. In base64 it still fits into a parcel.
 pub const SMALL_COPY_BYTES_MAX: usize = 20 * 1024;
 

@@ -142,7 +142,8 @@ const STRAY_EDITS: &str = concat!(
     ")"
 );
 
-/// The edits, reactions and small copies of the post `?2`. A small copy has the time of its post.
+/// The edits, reactions, small copies and pointers of the post `?2`. A small copy has the time of its post. A pointer
+/// has the same kind and no content, and is one millisecond later.
 const PARTS: &str = concat!("
     SELECT e.* FROM events e WHERE e.id IN (
         SELECT id FROM edits WHERE topic = ?1 AND target = ?2
@@ -150,7 +151,12 @@ const PARTS: &str = concat!("
         UNION ALL SELECT c.id FROM events p
             CROSS JOIN topic_events t ON t.topic = ?1 AND t.created_at = p.created_at AND t.ms = p.ms
             CROSS JOIN events c ON c.id = t.id
-            WHERE p.id = ?2 AND c.author = p.author AND c.kind = ", kinds!(small_copy), ")");
+            WHERE p.id = ?2 AND c.author = p.author AND c.content <> '' AND c.kind = ", kinds!(small_copy), "
+        UNION ALL SELECT c.id FROM events p
+            CROSS JOIN topic_events t
+                ON t.topic = ?1 AND t.created_at = p.created_at + (p.ms + 1) / 1000 AND t.ms = (p.ms + 1) % 1000
+            CROSS JOIN events c ON c.id = t.id
+            WHERE p.id = ?2 AND c.author = p.author AND c.content = '' AND c.kind = ", kinds!(small_copy), ")");
 
 #[cfg(test)]
 pub(crate) const QUERIES: &[&str] = &[QUEUE, DELETED, EXPIRED, REPLACED, HOLDERS, PARTS, SPARED];

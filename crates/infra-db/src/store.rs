@@ -58,6 +58,7 @@ mod tests {
             log::OLDEST_UNCONFIRMED,
             log::OWN_EVENTS,
             log::SMALL_COPIES,
+            log::POINTERS,
             log::RECEIVED,
             log::RECEIPTS,
             posts::POSTS,

@@ -1,16 +1,12 @@
 //! Where a connection to a relay may go: to the public internet over TLS, or to a URL that the user has listed.
 
-use std::{
-    io,
-    net::{IpAddr, SocketAddr},
-    time::Duration,
-};
+use std::{io, net::SocketAddr, time::Duration};
 
-use kukuri_domain::{ip::is_public, mailbox::RelayUrl};
+use kukuri_domain::mailbox::RelayUrl;
 use kukuri_ports::RelayError;
 use url::{Host, Url};
 
-use crate::{RelaysConfig, UnusableProxy, unreachable};
+use crate::{RelaysConfig, UnusableProxy};
 
 /// Longest wait for a name behind a proxy, where often no name server answers.
 const PROXIED_LOOKUP_MAX: Duration = Duration::from_secs(2);
@@ -26,7 +22,7 @@ pub(crate) enum Destination {
 /// The URL of the request that opens the WebSocket.
 pub(crate) fn http_url(relay: &RelayUrl) -> Result<Url, RelayError> {
     let url = relay.as_str().replacen("ws", "http", 1);
-    Url::parse(&url).map_err(|error| unreachable(&error))
+    Url::parse(&url).map_err(|error| RelayError::from_cause(&error))
 }
 
 /// Checks a relay, whose [`http_url`] is `url`, and finds the way to it.
@@ -41,17 +37,13 @@ pub(crate) async fn find(
     }
     let proxy = match relay.is_secure().then(|| (config.find_proxy)(url)) {
         Some(Ok(proxy)) => proxy,
-        // No error of its own, because released clients fail on an unknown one.
-        Some(Err(UnusableProxy)) if !is_listed => {
-            let detail = "the proxy is no HTTP proxy; to go past it, name this server in NO_PROXY or mailbox.allow";
-            return Err(RelayError::Unreachable {
-                detail: detail.to_owned(),
-            });
-        }
+        Some(Err(UnusableProxy)) if !is_listed => return Err(RelayError::unusable_proxy()),
         Some(Err(UnusableProxy)) | None => None,
     };
     let Some(proxy) = proxy else {
-        let sockets = resolve(url).await.map_err(|error| unreachable(&error))?;
+        let sockets = resolve(url)
+            .await
+            .map_err(|error| RelayError::from_cause(&error))?;
         if !is_listed {
             check_public(url, &sockets)?;
         }
@@ -78,15 +70,7 @@ async fn resolve(url: &Url) -> io::Result<Vec<SocketAddr>> {
 }
 
 fn check_public(url: &Url, sockets: &[SocketAddr]) -> Result<(), RelayError> {
-    let mut ips = sockets.iter().map(|socket| socket.ip().to_canonical());
-    if ips.clone().all(is_public) {
-        return Ok(());
-    }
-    let is_fake = |ip| matches!(ip, IpAddr::V4(ip) if matches!(ip.octets(), [198, 18 | 19, ..]));
-    if url.domain().is_some() && ips.any(is_fake) {
-        return Err(RelayError::FakeAddress);
-    }
-    Err(RelayError::NotAllowed)
+    RelayError::check_public(url.domain().is_some(), sockets)
 }
 
 #[cfg(test)]

@@ -9,7 +9,7 @@ mod destination;
 mod handshake;
 mod message;
 
-use std::{error::Error, io, sync::Arc};
+use std::{io, sync::Arc};
 
 use async_trait::async_trait;
 use kukuri_domain::mailbox::RelayUrl;
@@ -19,9 +19,6 @@ use tokio::sync::OnceCell;
 use url::Url;
 
 use crate::{connection::Connection, destination::Destination};
-
-/// The most characters of an error's cause that are kept.
-const DETAIL_CHARS_MAX: usize = 200;
 
 /// Loads the settings of TLS. It may block.
 pub type LoadTls = Arc<dyn Fn() -> io::Result<rustls::ClientConfig> + Send + Sync>;
@@ -83,7 +80,7 @@ impl WebSocketRelays {
     ) -> Result<reqwest::Client, RelayError> {
         let tls = self.load_tls().await;
         let builder = reqwest::Client::builder()
-            .tls_backend_preconfigured(tls.map_err(|error| unreachable(&error))?)
+            .tls_backend_preconfigured(tls.map_err(|error| RelayError::from_cause(&error))?)
             .http1_only()
             // A request follows each `OK` at once, and must not wait for an acknowledgement.
             .tcp_nodelay(true)
@@ -118,15 +115,5 @@ impl NostrRelays for WebSocketRelays {
 }
 
 fn request_failed(error: reqwest::Error) -> RelayError {
-    unreachable(&error.without_url())
-}
-
-/// Names the innermost cause. It may quote the server's certificate, so only plain characters are kept.
-fn unreachable(error: &(dyn Error + 'static)) -> RelayError {
-    let causes = std::iter::successors(Some(error), |cause| (*cause).source());
-    let cause = causes.last().unwrap_or(error).to_string();
-    let printable = cause.chars().filter(|c| c.is_ascii_graphic() || *c == ' ');
-    RelayError::Unreachable {
-        detail: printable.take(DETAIL_CHARS_MAX).collect(),
-    }
+    RelayError::from_cause(&error.without_url())
 }

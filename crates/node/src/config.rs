@@ -29,7 +29,7 @@ pub use settings::{
 };
 pub use sources::{ENV_PREFIX, RESERVED_VARIABLES};
 pub use toml_edit::Item;
-pub use values::parse_address;
+pub use values::{AllowedServer, parse_address};
 
 use sources::{Entries, Values};
 

@@ -9,6 +9,7 @@ mod backup;
 mod book;
 pub mod circles;
 mod file_network;
+mod file_servers;
 mod file_store;
 mod group_questions;
 mod groups;
@@ -37,6 +38,7 @@ use kukuri_domain::Now;
 pub use backup::{BackupContents, BackupGroup, BackupKey, KeyParams};
 pub use book::{JoinedTopic, KnownPeer, PeerContact, RememberedNames, TopicBook, changes_revision};
 pub use file_network::{AcceptedFileStream, FileNetwork, FileStream, FrameSender, Metering, Route};
+pub use file_servers::FileServers;
 pub use file_store::{
     Cleaning, Examined, FileError, FileSource, FileStore, StagedFile, StoredFiles, UserFile,
 };

@@ -3,9 +3,16 @@
 //! The messages are those of NIP-01. A relay is trusted for nothing: an adapter checks neither signatures nor
 //! whether an answer fits a request. It must never answer `AUTH`, and never follow a redirect.
 
+use std::{
+    error::Error,
+    net::{IpAddr, SocketAddr},
+};
+
 use async_trait::async_trait;
 use kukuri_domain::{
-    EventId, SignedEvent, UnixMs, is_deceptive,
+    EventId, SignedEvent, UnixMs,
+    ip::is_public,
+    is_deceptive,
     mailbox::{Address, RelayUrl},
     worded,
 };
@@ -97,7 +104,7 @@ pub enum FromRelay {
 }
 
 worded! {
-    /// Why a relay cannot be used at the moment. Its words follow the relay's name and a colon.
+    /// Why a relay or a file server cannot be used at the moment. Its words follow the server's name and a colon.
     #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
     #[serde(tag = "kind", rename_all = "snake_case")]
     #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
@@ -156,6 +163,41 @@ impl RelayError {
         let printable = reason.chars().filter(|c| !is_deceptive(*c));
         let detail = printable.take(DETAIL_CHARS_MAX).collect();
         Self::Refused { detail }
+    }
+
+    /// Names the innermost cause of a failed connection. It may quote the server's certificate, so only plain
+    /// characters are kept.
+    pub fn from_cause(error: &(dyn Error + 'static)) -> Self {
+        let causes = std::iter::successors(Some(error), |cause| (*cause).source());
+        let cause = causes.last().unwrap_or(error).to_string();
+        let printable = cause.chars().filter(|c| c.is_ascii_graphic() || *c == ' ');
+        let detail = printable.take(DETAIL_CHARS_MAX).collect();
+        Self::Unreachable { detail }
+    }
+
+    /// The error for a proxy that is no HTTP proxy. It has no variant, because released clients fail on an unknown one.
+    pub fn unusable_proxy() -> Self {
+        let detail = "the proxy is no HTTP proxy; to go past it, name this server in NO_PROXY or mailbox.allow";
+        Self::Unreachable {
+            detail: detail.to_owned(),
+        }
+    }
+
+    /// Checks the addresses of a server that the user has not listed. `has_name` says whether a name led to them.
+    ///
+    /// # Errors
+    /// [`Self::FakeAddress`] or [`Self::NotAllowed`] unless all of them are public.
+    pub fn check_public(has_name: bool, sockets: &[SocketAddr]) -> Result<(), Self> {
+        let mut ips = sockets.iter().map(|socket| socket.ip().to_canonical());
+        if ips.clone().all(is_public) {
+            return Ok(());
+        }
+        let is_fake =
+            |ip| matches!(ip, IpAddr::V4(ip) if matches!(ip.octets(), [198, 18 | 19, ..]));
+        if has_name && ips.any(is_fake) {
+            return Err(Self::FakeAddress);
+        }
+        Err(Self::NotAllowed)
     }
 
     /// Returns whether the relay may be down only briefly. After any other error, an early redial

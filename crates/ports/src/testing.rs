@@ -7,6 +7,7 @@ pub mod clock;
 pub mod contract;
 pub mod contract_relays;
 pub mod contract_vault;
+pub mod file_servers;
 pub mod files;
 pub mod network;
 pub mod nostr_relays;

@@ -12,7 +12,8 @@
 //!
 //! It also carries the `requests` of newcomers, and tells the membership when it may admit them.
 //!
-//! `link` pauses after a relay's failures, and a new relay must pass the `trial`.
+//! `link` pauses after a relay's failures, and a new relay must pass the `trial`. `uploads` has the rules by which the
+//! files of posts wait at file servers.
 //!
 //! Must never do I/O, read a clock or hold a key.
 
@@ -27,6 +28,7 @@ mod requests;
 mod status;
 mod topic;
 mod trial;
+pub mod uploads;
 mod wanted;
 
 use std::{
@@ -51,7 +53,7 @@ pub use io::{
 };
 pub use link::Outcome;
 pub use requests::RequestState;
-pub use status::{Evidence, RelayState, Status};
+pub use status::{Evidence, HeadReceipts, RelayEvidence, RelayState, Status};
 pub use trial::Trial;
 pub use wanted::{Pause, loaded_times};
 

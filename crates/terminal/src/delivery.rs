@@ -4,7 +4,7 @@
 
 use kukuri_application::{
     ports::PostState,
-    views::{DeliveryView, Reach},
+    views::{DeliveryView, MailboxFiles, Reach},
 };
 use kukuri_domain::{EventId, SignedEvent, TopicRef};
 use kukuri_node::Client;
@@ -111,16 +111,21 @@ pub fn mark(delivery: DeliveryView) -> String {
     format!("{} · {who}", say!("stored here", "保存済み"))
 }
 
-/// The [`mark`] of a post. Its files do not go into the mailbox.
+/// The [`mark`] of a post. Its files reach the mailbox later than the post, or not at all.
 pub fn mark_of_post(post: &SignedEvent, delivery: DeliveryView) -> String {
-    if is_only_in_mailbox(delivery) && !post.files().is_empty() {
-        say!(
+    let mark = mark(delivery);
+    match delivery.files {
+        _ if !is_only_in_mailbox(delivery) || post.files().is_empty() => mark,
+        Some(MailboxFiles::InMailbox) => mark,
+        Some(MailboxFiles::Uploading) => say!(
+            "uploading; keep kukuri running for the files",
+            "アップロード中。ファイルを届けるには kukuri を起動したままにしてください"
+        ),
+        _ => say!(
             "{mark}; keep kukuri running for the files",
             "{mark}。ファイルを届けるには kukuri を起動したままにしてください",
-            mark = mark(delivery)
-        )
-    } else {
-        mark(delivery)
+            mark = mark
+        ),
     }
 }
 

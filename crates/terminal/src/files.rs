@@ -28,6 +28,9 @@ use crate::{
     render, text,
 };
 
+/// The longest time that a request to a file server takes.
+const PART_WAIT_MAX: Duration = Duration::from_secs(5 * 60);
+
 /// The path of a user's file, as the node needs it.
 ///
 /// # Errors
@@ -225,6 +228,12 @@ pub async fn fetch(
     let mut last = file.availability;
     let mut until = Instant::now() + patience;
     let end = loop {
+        // A part from a file server has eight pieces, and shows as progress only when it is complete.
+        let grace = if last.providers > 0 {
+            PART_WAIT_MAX
+        } else {
+            Duration::ZERO
+        };
         tokio::select! {
             biased;
             end = &mut fetching => match end {
@@ -240,7 +249,7 @@ pub async fn fetch(
                 on_change(now);
             }
             // After the last piece the node reads the whole file, which may take longer.
-            () = sleep_until(until), if last.have < file.size => break last,
+            () = sleep_until(until + grace), if last.have < file.size => break last,
         }
     };
     match end.state {

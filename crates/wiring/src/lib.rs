@@ -37,6 +37,7 @@ pub use kukuri_domain::{
 };
 pub use kukuri_infra_keyring::{Ask, Passphrase, PassphraseSource};
 pub use kukuri_web::write_site;
+pub use mailbox::file_server_list;
 pub use open::open;
 pub use place::{Nobody, Person, Place, Reason};
 pub use start::{Plan, Running};

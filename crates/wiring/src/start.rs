@@ -211,6 +211,7 @@ pub async fn start(plan: Plan) -> Result<Running, Failure> {
     let mut services = Services {
         files: Some(file_services(&database, &settings)),
         mailbox: Some(mailbox::services(&settings, &https)),
+        file_servers: Some(mailbox::file_servers(&settings, &https, clock.clone())),
         ..Services::default()
     };
     let database = Database::open(&database, options(&settings), clock.clone()).await?;

@@ -39,6 +39,12 @@ it("files keep kukuri running only until somebody has them", () => {
   const files = [{ n: 1 } as FileView];
   const posts = [{ ...inMailbox, files }, { ...arrived, files }, inMailbox];
   expect(posts.map(leavesFilesBehind)).toEqual([true, false, false]);
+  const states = ["uploading", "failed", "in_mailbox"] as const;
+  const uploads = states.map((state) => ({
+    ...own(1000, { is_in_mailbox: true, files: state }),
+    files,
+  }));
+  expect(uploads.map(leavesFilesBehind)).toEqual([true, true, false]);
 });
 
 const iso = (at: number) => new Date(at).toISOString();

@@ -23,9 +23,9 @@ export function changedAt(post: PostView): number {
   return Math.max(writtenAt(post), at === undefined ? 0 : Date.parse(at));
 }
 
-/** Whether a post is in the mailbox, which takes no files, and nobody else has its files. */
+/** Whether a post is in the mailbox without its files, and nobody else has them. */
 export const leavesFilesBehind = (post: PostView): boolean =>
-  markOn(post) === "mailbox" && filesOf(post).length > 0;
+  markOn(post) === "mailbox" && filesOf(post).length > 0 && post.delivery?.files !== "in_mailbox";
 
 /**
  * Whether a post shows its mark. `neighbour` is the next post of its group towards the one that has

@@ -1,5 +1,5 @@
 // What the page reads from the mailbox of a private topic. Pure.
-import type { MailboxPause, MailboxView, TopicView } from "../ipc/bindings";
+import type { FileServersView, MailboxPause, MailboxView, TopicView } from "../ipc/bindings";
 import { isMember } from "./groups";
 import { isNotes } from "./names";
 
@@ -26,6 +26,12 @@ export const isUnasked = (topic: TopicView): boolean =>
   topic.talk === undefined &&
   topic.mailbox?.is_off !== true &&
   topic.mailbox?.declined == null;
+
+/** The file servers about which the user is to be asked now. An open proposal comes first, and may cover them. */
+export function unansweredFileServers(mailbox: MailboxView | undefined): FileServersView | null {
+  const files = mailbox?.proposal === null ? mailbox.files : undefined;
+  return files?.is_accepted === null && files.servers.length > 0 ? files : null;
+}
 
 /** Why posts stay out of a mailbox that is on. */
 export const pauseOf = (mailbox: MailboxView | undefined): MailboxPause | null =>

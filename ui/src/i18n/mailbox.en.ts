@@ -58,6 +58,25 @@ export const mailboxEn = {
     decline: "No",
   },
 
+  files: {
+    title: "File servers",
+    named: (hosts: readonly string[]) =>
+      `Photos and files can wait on servers too, encrypted: ${listed(hosts)}. Their owners cannot open them. They see your IP address, and each file’s size and time.`,
+    use: "Use file servers",
+    stop: "Stop using file servers",
+    unused: "Not used yet",
+    workedAt: (when: string) => `Last worked ${when}`,
+    reasons: {
+      uploading: "The files are being uploaded.",
+      off: "This device uses no file server here.",
+      too_large: "Together the files are larger than 100 MB.",
+      paused: "The mailbox is paused, or cannot be reached.",
+      no_reader: "Nobody who lacks the files uses your file servers.",
+      daily_limit: "The files do not fit into today’s limit for uploads.",
+      failed: "No file server has taken the files.",
+    },
+  },
+
   servers: "Servers",
   states: {
     idle: "Not connected",
@@ -80,7 +99,7 @@ export const mailboxEn = {
     silent: "Does not answer",
     refused: "Refused",
     rate_limited: "Asks to slow down",
-    not_kept: "Does not keep messages",
+    not_kept: "Does not keep what it accepts",
     keeps_overwritten: "Keeps messages that were deleted",
     flooding: "Sends too much unwanted data",
     clock_differs: "Its clock differs from this device’s. Check your date and time",
@@ -127,10 +146,11 @@ export const mailboxEn = {
     mark: "In the mailbox",
     remark: "in the mailbox",
     remarkWithFiles: "in the mailbox · keep kukuri running for the files",
-    files: "Keep kukuri running for the files.",
+    remarkUploading: "uploading · keep kukuri running for the files",
+    files: (reason: string | null) =>
+      `${reason === null ? "" : `${reason} `}Keep kukuri running for the files.`,
     waits: "It waits in the mailbox, also while this device is off.",
-    waitsWithoutFiles:
-      "It waits in the mailbox without its files. Keep kukuri running for the files.",
+    waitsWithoutFiles: (why: string) => `It waits in the mailbox without its files. ${why}`,
   },
   needNotMeet,
   writeNow: (name: string) => `You can write now. ${needNotMeet(name)}`,

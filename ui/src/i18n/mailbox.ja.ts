@@ -56,6 +56,25 @@ export const mailboxJa: typeof mailboxEn = {
     decline: "使わない",
   },
 
+  files: {
+    title: "ファイルサーバー",
+    named: (hosts) =>
+      `写真やファイルも、暗号化して ${hosts.join("、")} に預けられます。運営者は中身を開けませんが、あなたの IP アドレスと、各ファイルの大きさと時刻は分かります。`,
+    use: "ファイルサーバーを使う",
+    stop: "ファイルサーバーを使うのをやめる",
+    unused: "まだ使っていません",
+    workedAt: (when) => `最終成功 ${when}`,
+    reasons: {
+      uploading: "ファイルをアップロードしています。",
+      off: "このデバイスは、ここではファイルサーバーを使っていません。",
+      too_large: "ファイルの合計が 100 MB を超えています。",
+      paused: "メールボックスが一時停止中か、接続できません。",
+      no_reader: "まだ受け取っていない人の中に、同じファイルサーバーを使う人がいません。",
+      daily_limit: "今日のアップロードの上限を超えます。",
+      failed: "どのファイルサーバーにも預けられませんでした。",
+    },
+  },
+
   servers: "サーバー",
   states: {
     idle: "未接続",
@@ -78,7 +97,7 @@ export const mailboxJa: typeof mailboxEn = {
     silent: "応答がありません",
     refused: "拒否されました",
     rate_limited: "送信の間隔を空けるよう求められました",
-    not_kept: "メッセージが保管されません",
+    not_kept: "預けたデータが保管されません",
     keeps_overwritten: "削除したメッセージが残ります",
     flooding: "不要なデータを大量に送ってきます",
     clock_differs: "このデバイスと時計がずれています。日付と時刻を確認してください",
@@ -125,10 +144,10 @@ export const mailboxJa: typeof mailboxEn = {
     remark: "メールボックスに預けました",
     remarkWithFiles:
       "メールボックスに預けました。ファイルが届くまで、kukuri は起動したままにしてください",
-    files: "ファイルが届くまで、kukuri は起動したままにしてください。",
+    remarkUploading: "アップロード中です。終わるまで、kukuri は起動したままにしてください",
+    files: (reason) => `${reason ?? ""}ファイルが届くまで、kukuri は起動したままにしてください。`,
     waits: "このデバイスの電源を切っても、メールボックスから届きます。",
-    waitsWithoutFiles:
-      "メールボックスにファイルは入りません。ファイルが届くまで、kukuri は起動したままにしてください。",
+    waitsWithoutFiles: (why) => `ファイルはメールボックスに入っていません。${why}`,
   },
   needNotMeet,
   writeNow: (name) => `メッセージは今から書けます。${needNotMeet(name)}`,

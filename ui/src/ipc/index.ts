@@ -180,6 +180,10 @@ export const rotateTopicSecret = (topic: TopicId) =>
   call("rotate_topic_secret", { topic: ref(topic) });
 export const mailbox = (topic: TopicId) => call("mailbox.show", { topic: ref(topic) });
 export const suggestedRelays = () => call("mailbox.suggested", {});
+/** The file servers that a yes to this relay also accepts. An empty text stands for the suggested relays. */
+export const fileServersFor = (relay: string) =>
+  call("mailbox.file_servers", { relays: relay === "" ? [] : [relay] });
+export const answerFileServers = (accept: boolean) => call("mailbox.answer_files", { accept });
 /** Without relays it tries the suggested ones. */
 export const addRelays = (topic: TopicId, relays: string[]) =>
   call("mailbox.add", { topic: ref(topic), relays });

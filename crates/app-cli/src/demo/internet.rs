@@ -10,7 +10,11 @@ use kukuri_application::{
     views::{CheckName, CheckResult, CheckView},
 };
 use kukuri_command_line::unless_interrupted;
-use kukuri_domain::{EventId, TopicName, mailbox::RelayUrl, words};
+use kukuri_domain::{
+    EventId, TopicName,
+    mailbox::{FileServerUrl, RelayUrl},
+    words,
+};
 use kukuri_node::{
     Client, Code, Failure, Home, Settings,
     client::ReadQuery,
@@ -23,7 +27,7 @@ use kukuri_terminal::{
     language::say,
     stopping::StopGuard,
 };
-use kukuri_wiring::{Place, Running, checks, report::system, start::start};
+use kukuri_wiring::{Place, Running, checks, file_server_list, report::system, start::start};
 use tokio::time::{Instant, sleep};
 
 use super::{WAIT_MAX, plan, random_topic, stop_all, temporary_folder};
@@ -90,19 +94,28 @@ fn settings(own: &Settings) -> Settings {
 
 fn announcement(settings: &Settings) -> String {
     let setup = checks::setup(settings);
+    let list = file_server_list(settings);
+    let files = list.list_for(&settings.mailbox.suggested).iter();
+    let mut files = Vec::from_iter(files.map(FileServerUrl::host)).join(", ");
+    if files.is_empty() {
+        files = say!("none", "なし");
+    }
     say!(
         "Two throw-away nodes will look for each other, usually for less than a minute. They will ask\n\
          \x20 your name server,\n\
          \x20 these nodes of the BitTorrent DHT, and some hundred others that they name: {dht}\n\
          \x20 these relays: {relays}\n\
          \x20 these mailbox servers, each of which gets two test parcels: {servers}\n\
+         \x20 these file servers, each of which gets 16 KiB of random bytes: {files}\n\
          All of them see your IP address. None gets a key or a topic of yours.",
         "使い捨ての二つのノードが互いを探します。ふつうは 1 分以内に終わります。次の相手と通信します。\n\
          \x20 お使いのネームサーバー\n\
          \x20 BitTorrent DHT の次のノードと、そこから紹介される数百のノード: {dht}\n\
          \x20 次のリレー: {relays}\n\
          \x20 次のメールボックスのサーバー（テスト用のデータを 2 件ずつ送ります）: {servers}\n\
+         \x20 次のファイルサーバー（16 KiB のランダムなデータを送ります）: {files}\n\
          どの相手にも、あなたの IP アドレスが見えます。あなたの鍵やトピックは渡りません。",
+        files = files,
         dht = setup.dht_bootstrap.join(", "),
         relays = setup.relay_hosts.join(", "),
         servers = Vec::from_iter(settings.mailbox.suggested.iter().map(RelayUrl::host)).join(", ")
@@ -199,6 +212,11 @@ impl Run {
         for url in &place.settings.mailbox.suggested {
             let error = unfit.iter().find(|it| it.url == *url).map(|it| &it.error);
             trial.record_mailbox_server(public.contains(url).then(|| url.host()), error);
+        }
+        let public = Settings::default().mailbox.file_servers;
+        for tried in self.nodes[0].client().try_file_servers().await? {
+            let host = public.contains(&tried.url).then(|| tried.url.host());
+            trial.record_file_server(host, tried.error.as_ref());
         }
         Ok(())
     }

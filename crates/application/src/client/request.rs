@@ -34,7 +34,10 @@
 
 use kukuri_domain::{
     AuthorId, DeviceId, EntryKey, EventId, EventRef, FileId, PeerId, TopicId, TopicName, TopicRef,
-    UnixMs, circle::Word, mailbox::RelayUrl, shared_text::SharedText,
+    UnixMs,
+    circle::Word,
+    mailbox::{FileServerUrl, RelayUrl},
+    shared_text::SharedText,
 };
 use kukuri_protocol::membership::Command;
 use zeroize::Zeroizing;
@@ -70,8 +73,8 @@ use crate::{
         PlayableFile, PostView, PresenceView, ProfileView, PushObservation, ReceiptsView,
         RemadeView, RemovalView, RequestView, SentRequestView, SentView, SmallCopyView, StatusView,
         SwitchedOnView, SyncView, TicketPreview, TicketView, TopicPreferences, TopicView,
-        UnconfirmedMessage, UndeliveredView, UnfitRelay, UnreadView, WaitingView, WebObservation,
-        WebReach,
+        TriedFileServer, UnconfirmedMessage, UndeliveredView, UnfitRelay, UnreadView, WaitingView,
+        WebObservation, WebReach,
     },
 };
 
@@ -335,6 +338,24 @@ requests! {
     "mailbox.suggested" [Window, Browser] MailboxSuggested -> Vec<RelayUrl>,
     pub fn suggested_relays = local.node()?.suggest_relays();
 
+    /// The file servers that a yes to these relays also accepts, or without any to the suggested ones. There are none
+    /// after the user's no. It contacts no server.
+    ///
+    /// # Errors
+    /// [`Code::Usage`], [`Code::NoNode`].
+    "mailbox.file_servers" [Window, Browser] MailboxFileServers {
+        #[serde(default)] relays: Vec<String>,
+    } -> Vec<FileServerUrl>,
+    pub fn suggested_file_servers = local.node()?.suggest_file_servers(&relays);
+
+    /// Says whether the files of all topics with a mailbox may wait at file servers. After a no, the node deletes its
+    /// uploads there.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`].
+    "mailbox.answer_files" [Window, Browser] MailboxAnswerFiles { accept: bool } -> (),
+    pub fn answer_file_servers = local.node()?.answer_file_servers(accept);
+
     /// Tests relays, adds them to a topic's mailbox, and proposes them to the members. Without `relays`, a mailbox that
     /// is off gets the first three suggested ones that pass.
     ///
@@ -396,6 +417,13 @@ requests! {
     "mailbox.try" [] MailboxTry -> Vec<UnfitRelay>,
     pub fn try_suggested_relays = local.node()?.try_suggested_relays();
 
+    /// Tests the file servers that go with the suggested relays, each with a few random bytes.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`].
+    "mailbox.try_files" [] MailboxTryFiles -> Vec<TriedFileServer>,
+    pub fn try_file_servers = local.node()?.try_suggested_file_servers();
+
     /// Like `topic.sync`, but once the mailboxes were read it waits only a moment for a member.
     ///
     /// # Errors
@@ -419,6 +447,14 @@ requests! {
     /// [`Code::NotJoined`], [`Code::NoNode`].
     "mailbox.flush" [] MailboxFlush { topic: TopicRef, timeout_ms: u64 } -> MailboxView,
     pub fn flush_mailbox = local.node()?.flush_mailbox(&topic, timeout_ms);
+
+    /// Waits for as long as this device's uploads and deletions at file servers advance. Before and after that, it waits
+    /// like `mailbox.flush`.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::NoNode`].
+    "mailbox.flush_files" [] MailboxFlushFiles { topic: TopicRef, timeout_ms: u64 } -> (),
+    pub fn flush_mailbox_files = local.node()?.flush_mailbox_files(&topic, timeout_ms);
 
     // Private topics
 

@@ -13,7 +13,7 @@ use std::{collections::BTreeMap, sync::Arc};
 use kukuri_domain::{
     AuthorId, EventId, TopicId, TopicName, TopicRef,
     circle::{Circle, CircleRole},
-    mailbox::RelayUrl,
+    mailbox::{FileServerUrl, RelayUrl},
 };
 
 use super::{Client, Way, table::Pending};
@@ -289,7 +289,7 @@ unscreened! {
 
 // These hold nothing that an outsider wrote.
 unscreened! {
-    (), bool, u64, usize, String, AuthorId, EventId, TopicName, RelayUrl, Conclusion, DeviceAdmission,
+    (), bool, u64, usize, String, AuthorId, EventId, TopicName, RelayUrl, FileServerUrl, Conclusion, DeviceAdmission,
 }
 unscreened! {
     views::{
@@ -301,7 +301,7 @@ unscreened! {
         OperationView, OwnDevicesView,
         OwnedTopicView, PairingOffer, PhotosView, PlayableFile, PresenceView, PushObservation, ReceiptsView,
         RemadeView, RemovalView, SentRequestView, SentView, SmallCopyView, SwitchedOnView, SyncView,
-        TicketPreview, TicketView, TopicPreferences, UnconfirmedMessage, UndeliveredView, UnfitRelay, UnreadView,
+        TicketPreview, TicketView, TopicPreferences, TriedFileServer, UnconfirmedMessage, UndeliveredView, UnfitRelay, UnreadView,
         WebObservation,
     }
 }

@@ -14,7 +14,7 @@ use kukuri_domain::{
     event::{Draft, Meaning, PhotoOf, Profile, Quoted, ShapeError, is_post, next_own_at},
     file::FileHash,
     limits::{EVENT_BYTES_MAX, REACTION_BYTES_MAX},
-    mailbox::SmallCopy,
+    mailbox::{Pointer, SealedFile, ServerId, SmallCopy},
     roster::KeyRequest,
     timer::Timer,
 };
@@ -153,7 +153,26 @@ impl TopicHandle {
         Ok(())
     }
 
-    /// The stored small copies of a post's pictures, including deleted ones. Only private topics have any.
+    /// Publishes a *pointer*, which says at which file server the files of one of the user's posts wait, and has their
+    /// keys. Returns its id, or `None` if the post was deleted or sent again meanwhile.
+    pub(crate) async fn add_pointer(
+        &self,
+        post: EventOrder,
+        server: ServerId,
+        files: &[SealedFile],
+    ) -> Result<Option<EventId>, PostError> {
+        let _one_at_a_time = self.entry_writing.lock().await;
+        let live = self.ports.store.get_live(self.keys.id, vec![post.id]);
+        let Some(stored) = live.await?.pop() else {
+            return Ok(None);
+        };
+        let draft = Draft::pointer(self.keys.tag(), post, server, files);
+        let posted = self.publish(draft.ending_by(stored.event.expires_at()));
+        Ok(Some(posted.await?.event.id()))
+    }
+
+    /// The stored small copies of a post's pictures, including deleted ones, and its live pointers. Only private topics
+    /// have any.
     pub(super) async fn list_small_copies(
         &self,
         post: &SignedEvent,
@@ -165,6 +184,10 @@ impl TopicHandle {
         copies.retain(|event| {
             event.is_erased() || SmallCopy::read(event).is_some_and(|copy| copy.belongs_to(post))
         });
+        let place = vec![(post.order(), post.author())];
+        let pointers = self.ports.store.pointers(self.keys.id, place).await?;
+        let belongs = |it: &SignedEvent| Pointer::read(it).is_some_and(|it| it.belongs_to(post));
+        copies.extend(pointers.into_iter().filter(belongs));
         Ok(copies)
     }
 
@@ -228,8 +251,8 @@ impl TopicHandle {
         self.publish(draft.ending_by(post.expires_at())).await
     }
 
-    /// Asks all members to delete one of the user's events: a reaction, one edit, or a post together with its edits and
-    /// the small copies of its pictures.
+    /// Asks all members to delete one of the user's events: a reaction, one edit, or a post together with its edits,
+    /// the small copies of its pictures and its pointers.
     ///
     /// # Errors
     /// [`PostError`]; then the event, or some of its edits, may not be deleted.
@@ -265,7 +288,7 @@ impl TopicHandle {
         }
     }
 
-    /// Publishes a deletion that names `event` and its `parts`, which are its edits and small copies.
+    /// Publishes a deletion that names `event` and its `parts`, which are its edits, small copies and pointers.
     async fn publish_deletion(
         &self,
         event: &SignedEvent,

@@ -52,7 +52,7 @@ use crate::{
             },
         },
         devices::browsers::BrowserServices,
-        files::{FileServices, FileSettings},
+        files::{FileServerServices, FileServices, FileSettings},
         mailbox::MailboxServices,
         maintenance::{
             backup::{ArchiveReader, ArchiveWriter, Archives, Extracted, SealedFiles},
@@ -112,6 +112,8 @@ pub struct FakeProfile {
     pub browsers: Option<BrowserServices>,
     /// How its next node reaches the relays of mailboxes.
     pub mailbox: Option<MailboxServices>,
+    /// How its next node reaches file servers. Without them, it treats files as version 0.5.0 does.
+    pub file_servers: Option<FileServerServices>,
     /// Where its exports go.
     pub exports: MemoryDisk,
     folder: Arc<Mutex<Folder>>,
@@ -206,6 +208,7 @@ impl Default for FakeProfile {
             limit_bytes_least: Settings::default().limit_bytes_least,
             browsers: None,
             mailbox: None,
+            file_servers: None,
             exports: MemoryDisk::default(),
         }
     }
@@ -238,6 +241,7 @@ impl FakeProfile {
             limit_bytes_least: self.limit_bytes_least,
             browsers: None,
             mailbox: self.mailbox.clone(),
+            file_servers: self.file_servers.clone(),
             exports: MemoryDisk::default(),
             clock: self.clock.clone(),
             folder: Arc::new(Mutex::new(folder)),
@@ -364,6 +368,7 @@ impl FakeProfile {
             file_network: Some(hub.network(me.endpoint)),
             browsers: self.browsers.clone(),
             mailbox: self.mailbox.clone(),
+            file_servers: self.file_servers.clone(),
             ..Services::default()
         };
         let settings = Settings {

@@ -33,7 +33,7 @@ use crate::{
             browsers::{BrowserServices, Browsers},
             recovery::Recovery,
         },
-        files::{FileServices, Files, Library},
+        files::{FileServerServices, FileServices, Files, Library},
         mailbox::{MailboxServices, Mailboxes},
         maintenance::{
             backup::{Archives, AutoBackups, Schedule},
@@ -105,6 +105,8 @@ pub struct Services {
     pub metering: Option<Arc<dyn Metering>>,
     /// The connections to the Nostr relays at which messages wait for members who are offline.
     pub mailbox: Option<MailboxServices>,
+    /// The servers at which the files of those messages wait.
+    pub file_servers: Option<FileServerServices>,
     /// How browsers are served.
     pub browsers: Option<BrowserServices>,
     /// The machine's name, which is the device's name until the user chooses one.
@@ -223,6 +225,7 @@ impl Running {
                     ports.clone(),
                     network,
                     services.metering.clone(),
+                    services.file_servers.clone(),
                 ));
                 tasks.spawn(files.clone().run().instrument(error_span!("files")));
                 files
@@ -274,6 +277,7 @@ impl Running {
                 ports.clone(),
                 recovery.clone(),
                 talks.clone(),
+                files.clone(),
                 services,
             );
             tasks.spawn(running.instrument(error_span!("mailbox")));

@@ -24,6 +24,9 @@
 //! file starts the tasks, reports the state of files to the front ends, and runs the *sweep*, which removes the files
 //! that no event refers to any more.
 //!
+//! In a topic with a mailbox, files also wait at file `servers`, from which `fetching` takes them too.
+//! `through_mailbox` gives the mailbox the parts to upload, and the receipts for files.
+//!
 //! `last_copies` works out which files would be lost with a device or a topic.
 
 mod attaching;
@@ -46,18 +49,20 @@ mod queue;
 mod replication;
 mod requests;
 mod room;
+mod servers;
 mod serving;
 mod settings;
 mod slots;
 mod small_copies;
 mod syncing;
+mod through_mailbox;
 mod views;
 mod wanting;
 
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use futures_util::future::{BoxFuture, join_all};
-use kukuri_domain::TopicId;
+use kukuri_domain::{TopicId, UnixMs};
 use tokio::{
     sync::Notify,
     time::{Instant, sleep, timeout},
@@ -82,6 +87,8 @@ pub use attaching::{FileForm, Playback};
 pub(crate) use claims::Claims;
 pub use inventory::measure;
 pub(crate) use library::Library;
+pub use servers::FileServerServices;
+pub(crate) use servers::HEALTH;
 pub use settings::{Fetch, FileSettings};
 
 /// How long work waits after the database or the disk has failed.
@@ -136,6 +143,11 @@ pub(crate) struct Files {
     links: Links,
     /// Lists the members who can be asked for a file.
     directory: Directory,
+    servers: Option<FileServerServices>,
+    shunned: servers::Shunned,
+    started_at: UnixMs,
+    /// Paces the uploads to members and to file servers, so that they stay within the setting `upload_max`.
+    upload_pace: slots::Pacer,
     queue: Queue,
     pieces: syncing::PieceCounts,
     replication: Replication,
@@ -157,8 +169,13 @@ impl Files {
         ports: Ports,
         network: Arc<dyn FileNetwork>,
         metering: Option<Arc<dyn Metering>>,
+        servers: Option<FileServerServices>,
     ) -> Self {
         Self {
+            started_at: library.now(),
+            servers,
+            shunned: servers::Shunned::default(),
+            upload_pace: slots::Pacer::default(),
             library,
             engine,
             links: Links::new(network.clone()),
@@ -194,6 +211,7 @@ impl Files {
                     self.run_queue(),
                     self.follow_arrivals(),
                     self.follow_neighbours(),
+                    self.follow_pointers(),
                     self.follow_photos(),
                     self.follow_drops(),
                     self.follow_holders(),
@@ -326,6 +344,9 @@ impl Files {
             let dropped = self.library.room.dropped().await;
             self.holders
                 .notify(&Vec::from_iter(dropped.iter().map(|(key, _)| *key)));
+            for (key, _) in &dropped {
+                self.review_mailbox(key.topic);
+            }
             let evicted = dropped.iter().filter(|(_, is_evicted)| *is_evicted);
             self.cancel(&Vec::from_iter(evicted.map(|(key, _)| *key)))
                 .await;

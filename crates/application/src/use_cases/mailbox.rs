@@ -18,7 +18,8 @@
 //!    not be online together (`opening`).
 //! 7. So do a newcomer's request to join and her admission (`admissions`).
 //! 8. So do the `mutes` of topics, which only the user's own devices can read.
-//! 9. Front ends see the state of each relay (`views`), and whether messages may have been missed (`warnings`).
+//! 9. The files of posts wait at file servers, and only their keys go through the mailbox (`uploads`).
+//! 10. Front ends see the state of each relay (`views`), and whether messages may have been missed (`warnings`).
 
 mod admissions;
 mod driver;
@@ -29,6 +30,7 @@ mod parcels;
 pub(crate) mod record;
 mod requests;
 mod trial;
+mod uploads;
 mod views;
 mod warnings;
 
@@ -51,6 +53,7 @@ use crate::{
     ports::NostrRelays,
     use_cases::{
         devices::recovery::{MailboxHolds, Recovery},
+        files::Files,
         mailbox::record::{CHOICES, Choices, TopicChoice},
         talks::Talks,
     },
@@ -58,8 +61,10 @@ use crate::{
 };
 use driver::{Driver, Request};
 use jobs::Jobs;
+use uploads::Uploads;
 
 pub use parcels::open_parcel;
+pub use record::file_servers::FileServerList;
 
 /// The capacity of the channel that carries requests to the driver.
 const REQUESTS_CAPACITY: usize = 64;
@@ -85,6 +90,8 @@ pub(crate) struct Mailboxes {
     /// Says in which topics posts must be held back because of a lost device.
     holds: Arc<MailboxHolds>,
     talks: Talks,
+    /// `None` if the node has no file servers.
+    uploads: Option<Arc<Uploads>>,
     requests: mpsc::Sender<Request>,
     /// Held throughout `review`, so that an older result cannot reach the driver after a newer one.
     reviewing: Arc<Mutex<()>>,
@@ -97,12 +104,18 @@ impl Mailboxes {
         ports: Ports,
         recovery: Recovery,
         talks: Talks,
+        files: Option<Arc<Files>>,
         services: MailboxServices,
     ) -> (Self, BoxFuture<'static, ()>) {
         let (requests, inbox) = mpsc::channel(REQUESTS_CAPACITY);
         let devices = recovery.devices.clone();
         let holds = Arc::new(MailboxHolds::new(recovery));
+        let uploads = files.and_then(|files| {
+            let driver = requests.clone();
+            Uploads::new(engine.clone(), ports.clone(), holds.clone(), driver, files).map(Arc::new)
+        });
         let jobs = Jobs {
+            uploads: uploads.clone(),
             engine: engine.clone(),
             ports: ports.clone(),
             holds: holds.clone(),
@@ -120,26 +133,26 @@ impl Mailboxes {
             services,
             holds,
             talks,
+            uploads: uploads.clone(),
             requests,
             reviewing: Arc::default(),
         };
         let following = this.clone().follow(changed);
         let opening = this.clone().follow_openings(has_news);
         let running = Box::pin(async move {
-            tokio::join!(biased; driver.run(), following, opening);
+            let uploading = async {
+                if let Some(uploads) = uploads {
+                    Box::pin(uploads.run()).await;
+                }
+            };
+            tokio::join!(biased; driver.run(), following, opening, uploading);
         });
         (this, running)
     }
 
     /// The status of a topic's mailbox; `None` if it has none.
     pub(crate) async fn status(&self, topic: TopicId) -> Option<Status> {
-        let (reply, status) = oneshot::channel();
-        // Both fail only while the node stops.
-        self.requests
-            .send(Request::Status(topic, reply))
-            .await
-            .ok()?;
-        status.await.ok()?
+        ask_status(&self.requests, topic).await
     }
 
     /// Lists the user's first messages in a direct message that already wait in a mailbox which the other person reads.
@@ -185,8 +198,9 @@ impl Mailboxes {
         }
     }
 
-    /// Retries the failed relays at once, without waiting for their backoff.
+    /// Retries the failed relays and file servers at once, without waiting for their backoff.
     pub(crate) async fn try_again(&self) {
+        self.uploads.iter().for_each(|it| it.try_again());
         self.send(Request::TryAgain).await;
     }
 
@@ -228,6 +242,7 @@ impl Mailboxes {
             self.send(Request::Lost(lost)).await;
         }
         self.send(Request::Choose(choices)).await;
+        self.uploads.iter().for_each(|it| it.wake());
         Ok(())
     }
 
@@ -318,6 +333,14 @@ impl Mailboxes {
         // It fails only while the node stops.
         let _ = self.requests.send(request).await;
     }
+}
+
+/// Asks the driver for the status of a topic's mailbox.
+async fn ask_status(driver: &mpsc::Sender<Request>, topic: TopicId) -> Option<Status> {
+    let (reply, status) = oneshot::channel();
+    // Both fail only while the node stops.
+    driver.send(Request::Status(topic, reply)).await.ok()?;
+    status.await.ok()?
 }
 
 /// Whether an event may change which relays a topic uses.

@@ -5,7 +5,7 @@
 use kukuri_domain::UnixMs;
 use serde::{Deserialize, Serialize};
 
-use super::{AuthorView, json};
+use super::{AuthorView, MailboxFiles, json};
 
 /// How far one of the user's posts has been delivered. The user's other devices never count as recipients.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -45,6 +45,11 @@ pub struct DeliveryView {
     /// too. That says nothing of the post's files, and only a running node knows it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_in_mailbox: bool,
+    /// Whether the post's files wait at a file server, or why not. Absent without files or a mailbox, and once every
+    /// device has them. Only a running node knows it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub files: Option<MailboxFiles>,
 }
 
 impl DeliveryView {
@@ -61,6 +66,7 @@ impl DeliveryView {
             files_unconfirmed_since: None,
             is_on_own_device: false,
             is_in_mailbox: false,
+            files: None,
         }
     }
 
@@ -77,6 +83,7 @@ impl DeliveryView {
             files_unconfirmed_since: None,
             is_on_own_device: false,
             is_in_mailbox: false,
+            files: None,
         }
     }
 }

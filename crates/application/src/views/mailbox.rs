@@ -3,7 +3,10 @@
 //! Each device uploads its messages there in encrypted *parcels*. A member can *propose* relays, but a node contacts
 //! only those that its own user has accepted.
 
-use kukuri_domain::{TopicId, TopicName, UnixMs, mailbox::RelayUrl};
+use kukuri_domain::{
+    TopicId, TopicName, UnixMs,
+    mailbox::{FileServerUrl, RelayUrl},
+};
 use serde::{Deserialize, Serialize};
 
 use super::{AuthorView, MailboxPause, MailboxRelayState, json};
@@ -55,6 +58,46 @@ pub struct MailboxView {
     /// Another clock disagrees with it, or none is known and the system follows no time server.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_clock_doubted: bool,
+    /// The servers at which the files of its posts can wait. Absent if the settings have none for its relays.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub files: Option<FileServersView>,
+}
+
+/// The file servers of a mailbox.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct FileServersView {
+    /// The user's answer, which holds for all topics. `None` until they have been asked.
+    pub is_accepted: Option<bool>,
+    /// The servers that go with the relays in use. They are contacted only after a yes.
+    pub servers: Vec<FileServerView>,
+    /// The servers that the question about the open or declined proposal must name, because its yes covers them.
+    pub with_proposal: Vec<FileServerUrl>,
+}
+
+/// One file server. Its results are the same for all topics.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct FileServerView {
+    /// Its URL. The path may be a secret.
+    pub url: FileServerUrl,
+    /// When it last did what was asked.
+    #[serde(with = "json::time_option")]
+    #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
+    pub worked_at: Option<UnixMs>,
+    /// Its last failure, unless it has recovered.
+    pub failure: Option<MailboxFailure>,
+}
+
+/// The result of trying a file server.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct TriedFileServer {
+    /// Its URL.
+    pub url: FileServerUrl,
+    /// Why it has failed; `None` if it stored a part, gave it back and accepted its deletion.
+    pub error: Option<RelayError>,
 }
 
 /// A period from which messages may be missing.
@@ -81,6 +124,14 @@ impl MailboxView {
     /// Whether this device has just read all that a relay has.
     pub fn is_read(&self) -> bool {
         self.relays.iter().any(|relay| relay.is_read)
+    }
+
+    /// The file servers about which the user is to be asked now. An open proposal comes first, and may cover them.
+    pub fn unanswered_file_servers(&self) -> &[FileServerView] {
+        match &self.files {
+            Some(files) if files.is_accepted.is_none() && self.proposal.is_none() => &files.servers,
+            _ => &[],
+        }
     }
 
     /// The relays that should be replaced.
@@ -121,7 +172,7 @@ pub struct MailboxRelay {
     pub is_replaceable: bool,
 }
 
-/// A failure of a relay.
+/// A failure of a relay or a file server.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct MailboxFailure {

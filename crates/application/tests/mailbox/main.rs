@@ -7,6 +7,7 @@ mod clocks;
 mod crossings;
 mod delivery;
 mod erasing;
+mod files;
 mod first_day;
 mod losses;
 mod relays;

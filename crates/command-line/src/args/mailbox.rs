@@ -27,14 +27,14 @@ pub struct MailboxArgs {
     #[arg(long)]
     pub on: bool,
     #[arg(help = pick(
-        "Use the servers that a member suggests",
-        "メンバーが提案したサーバーを使う",
+        "Use the servers that a member suggests; without such a suggestion, use the file servers",
+        "メンバーが提案したサーバーを使う。提案がなければ、ファイルサーバーを使う",
     ))]
     #[arg(long)]
     pub accept: bool,
     #[arg(help = pick(
-        "Say no to the servers that a member suggests; kukuri contacts none of them",
-        "メンバーが提案したサーバーを使わない。どのサーバーにも接続しない",
+        "Say no to the servers that a member suggests; without such a suggestion, to the file servers",
+        "メンバーが提案したサーバーを使わない。提案がなければ、ファイルサーバーを使わない",
     ))]
     #[arg(long)]
     pub decline: bool,
@@ -94,10 +94,12 @@ pub(super) const MAILBOX_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "Messages wait for up to three weeks, encrypted, on Nostr servers, so members need not be online\n\
          together. The servers' owners cannot read them. They see your internet address, with whom you write,\n\
-         and when. Files do not go there. The mailbox is untried on public servers.",
+         and when. Files wait on the servers of the setting mailbox.file_servers, which see their size and time.\n\
+         The mailbox is untried on public servers.",
         "メッセージを暗号化したまま最長 3 週間 Nostr のサーバーに預けるので、同時にオンラインになる\n\
          必要がなくなります。運営者は内容を読めませんが、IP アドレス、やり取りの相手、その時刻はわかります。\n\
-         ファイルは預けません。公開サーバーでの動作はまだ確認されていません。",
+         ファイルは設定 mailbox.file_servers のサーバーに預け、その運営者には大きさと時刻がわかります。\n\
+         公開サーバーでの動作はまだ確認されていません。",
     ),
     Text(
         "Each device chooses for itself, and your direct messages with the members use the same servers. Without an option\n\

@@ -128,7 +128,7 @@ impl Target<'_> {
 
     /// Follows what was sent until somebody holds it.
     async fn follow(
-        mut self,
+        &mut self,
         console: Console,
         sent: Option<SentView>,
     ) -> Result<(Option<SentView>, Option<Delivery>), Failure> {
@@ -196,7 +196,7 @@ pub async fn react(
     sign: Option<&str>,
 ) -> Result<(), Failure> {
     let sign = sign.unwrap_or(APPROVAL).trim();
-    with_target(args, about, false, async |target, console| {
+    with_target(args, about, false, async |mut target, console| {
         let id = target.id();
         let is_given = target.post.own_reactions().contains_key(sign);
         let sent = if is_given {
@@ -219,7 +219,7 @@ pub async fn undo(
     about: AboutPost<'_>,
     sign: Option<&str>,
 ) -> Result<(), Failure> {
-    with_target(args, about, false, async |target, console| {
+    with_target(args, about, false, async |mut target, console| {
         let mut own = target.post.own_reactions();
         if let Some(sign) = sign {
             own.retain(|content, _| *content == sign.trim());
@@ -253,7 +253,7 @@ pub async fn undo(
 
 /// `kukuri edit`
 pub async fn edit(args: &ProfileArgs, about: AboutPost<'_>, text: &str) -> Result<(), Failure> {
-    with_target(args, about, true, async |target, console| {
+    with_target(args, about, true, async |mut target, console| {
         let id = target.id();
         let is_same = target.post.deleted_at.is_none() && target.post.text() == text;
         let sent = if is_same {
@@ -272,7 +272,7 @@ pub async fn edit(args: &ProfileArgs, about: AboutPost<'_>, text: &str) -> Resul
 
 /// `kukuri delete`
 pub async fn delete(args: &ProfileArgs, about: AboutPost<'_>) -> Result<(), Failure> {
-    with_target(args, about, true, async |target, console| {
+    with_target(args, about, true, async |mut target, console| {
         let id = target.id();
         let sent = match target.post.deleted_at {
             Some(_) => None,
@@ -282,6 +282,9 @@ pub async fn delete(args: &ProfileArgs, about: AboutPost<'_>) -> Result<(), Fail
             console.remark(&render::deleted_post(&target.post));
         }
         let (sent, delivery) = target.follow(console, sent).await?;
+        if !target.post.files.is_empty() {
+            target.sending.wait_for_deletion_of_files(console).await;
+        }
         let answer = json!({ "deleted": true, "id": id, "changed": sent.is_some(), "sent": sent });
         console.answer(&with_deposit(answer, delivery), |_| {
             render::deleted(id, delivery)

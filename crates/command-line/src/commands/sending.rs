@@ -8,7 +8,10 @@ use std::{cell::Cell, future::pending, time::Duration};
 use kukuri_application::{
     catalogue::problems::MemberProblem,
     ports::PostState,
-    views::{EntryView, FileView, MailboxView, NamedTopic, PostView, Reach, Standing, TopicView},
+    views::{
+        DeliveryView, EntryView, FileView, MailboxFiles, MailboxView, NamedTopic, PostView, Reach,
+        Standing, TopicView,
+    },
 };
 use kukuri_domain::{EventId, FileId, TopicRef};
 pub use kukuri_node::client::Sent;
@@ -250,6 +253,7 @@ impl<'a> Sending<'a> {
             requires_receipt: self.requires_receipt,
         };
         let view = self.view.clone();
+        let is_post = matches!(sent, Sent::Post(_));
         let member = async {
             self.wait_for_holder(console, sent, &id, state).await;
             read_delivery(*state).await.people.reach == Reach::Everybody
@@ -264,8 +268,18 @@ impl<'a> Sending<'a> {
             if !is_in_mailbox && refuse_removed(client, &topic).await.is_err() {
                 return true;
             }
+            let mut files = None;
             if is_in_mailbox && has_files {
-                console.remark(&in_the_mailbox());
+                if is_post && uses_file_servers(&view) {
+                    wait_for_file_servers(client, console, &topic, within).await;
+                    files = read_delivery(PostState::default()).await.people.files;
+                }
+                if files != Some(MailboxFiles::InMailbox) {
+                    console.remark(&in_the_mailbox());
+                }
+                if let Some(why) = files.and_then(render::mailbox::files_not_deposited) {
+                    console.remark(&why);
+                }
             }
             if let Some(mailbox) = &deposit.failed {
                 console.remark(&render::mailbox::not_deposited(mailbox));
@@ -273,7 +287,7 @@ impl<'a> Sending<'a> {
             if let Some(mailbox) = &deposit.needed {
                 warn_of_mailbox(console, &name, mailbox);
             }
-            deposit.is_enough
+            deposit.is_enough || files == Some(MailboxFiles::InMailbox) && !needs.requires_receipt
         };
         Box::pin(mailbox::wait_for_both(member, deposit)).await;
         let mut delivery = read_delivery(*state).await;
@@ -291,6 +305,13 @@ impl<'a> Sending<'a> {
             && let Some(mailbox) = mailbox::recount(self.client, &self.view).await
         {
             self.view.mailbox = Some(Box::new(mailbox));
+        }
+    }
+
+    /// Waits until the file servers have deleted the files of a deleted post, if the node ends with this command.
+    pub async fn wait_for_deletion_of_files(&self, console: Console) {
+        if !self.mailbox_wait.is_zero() && uses_file_servers(&self.view) {
+            wait_for_file_servers(self.client, console, &self.topic, self.mailbox_wait).await;
         }
     }
 
@@ -422,8 +443,10 @@ impl<'a> Sending<'a> {
             }
         }
         self.say_way_of_first_messages(console).await;
-        let ids = post.files.iter().map(|file| file.id);
-        warn_of_only_here(self.access, console, self.topic, ids).await;
+        if !post.delivery.is_some_and(has_files_in_mailbox) {
+            let ids = post.files.iter().map(|file| file.id);
+            warn_of_only_here(self.access, console, self.topic, ids).await;
+        }
         confirmed
     }
 
@@ -466,7 +489,9 @@ impl<'a> Sending<'a> {
         let (_, mut delivery) = self
             .deliver_with_files(console, Sent::Post(id), &mut post.state, has_files)
             .await?;
-        self.wait_for_copies(console, began, &mut post.files).await;
+        if self.requires_receipt || !has_files_in_mailbox(delivery.people) {
+            self.wait_for_copies(console, began, &mut post.files).await;
+        }
         if has_files {
             delivery = Delivery::of(client, topic, id, post.state, delivery.has_mailbox).await;
         }
@@ -527,6 +552,25 @@ impl<'a> Sending<'a> {
         }
         Ok(())
     }
+}
+
+fn uses_file_servers(topic: &TopicView) -> bool {
+    let files = mailbox::in_use(topic).and_then(|it| it.files.as_ref());
+    files.is_some_and(|it| it.is_accepted == Some(true) && !it.servers.is_empty())
+}
+
+fn has_files_in_mailbox(delivery: DeliveryView) -> bool {
+    delivery.files == Some(MailboxFiles::InMailbox)
+}
+
+async fn wait_for_file_servers(
+    client: &Client,
+    console: Console,
+    topic: &TopicRef,
+    within: Duration,
+) {
+    let line = render::mailbox::waiting_for_file_servers();
+    announced(console, line, mailbox::flush_files(client, topic, within)).await;
 }
 
 /// Says what was posted, and how far it has come.

@@ -3,6 +3,7 @@
 use std::{ops::Range, str::FromStr};
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error as _};
+use sha2::{Digest as _, Sha256};
 use thiserror::Error;
 
 use crate::{
@@ -16,12 +17,20 @@ use crate::{
 pub struct FileHash(pub [u8; 32]);
 
 /// SHA-256 of a file, by which other Nostr programs know it.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Sha256Hash(pub [u8; 32]);
 
 hex_id!(FileHash);
 hex_id!(Sha256Hash);
 serde_as_text_or_bytes!(FileHash);
+serde_as_text_or_bytes!(Sha256Hash);
+
+impl Sha256Hash {
+    /// The hash of bytes in memory.
+    pub fn of(bytes: &[u8]) -> Self {
+        Self(Sha256::digest(bytes).into())
+    }
+}
 
 /// A file of 1 to [`FILE_BYTES_MAX`] bytes. Its text is `<hash>-<size>`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, derive_more::Display)]

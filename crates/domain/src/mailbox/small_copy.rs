@@ -5,6 +5,7 @@
 
 use data_encoding::BASE64;
 
+use super::Pointer;
 use crate::{
     event::{Draft, EXPIRATION_TAG, EventId, EventOrder, SMALL_COPY_KIND, SignedEvent, TopicTag},
     file::{FileHash, MediaKind},
@@ -23,6 +24,17 @@ pub struct SmallCopy<'a> {
     /// The picture's file.
     pub file: FileHash,
     event: &'a SignedEvent,
+}
+
+/// Whether an event has the kind of a small copy, and is not a [`Pointer`], which shares that kind.
+pub fn is_small_copy(event: &SignedEvent) -> bool {
+    event.kind() == SMALL_COPY_KIND && Pointer::read(event).is_none()
+}
+
+/// The post that a small copy or a [`Pointer`] names.
+pub fn find_post_of(event: &SignedEvent) -> Option<EventId> {
+    let copy = SmallCopy::read(event).map(|copy| copy.post);
+    copy.or_else(|| Pointer::read(event).map(|pointer| pointer.post))
 }
 
 impl<'a> SmallCopy<'a> {

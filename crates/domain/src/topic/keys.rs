@@ -46,6 +46,12 @@ pub mod label {
     pub const CALL: &str = "kukuri v1 call";
     /// Tweak from a device key to its address in a mailbox, from the group id and that key.
     pub const MAILBOX_ADDRESS: &str = "kukuri v1 mailbox address";
+    /// Id of a file server in a topic, from the group id and the server's URL.
+    pub const FILE_SERVER: &str = "kukuri v1 file server";
+    /// Receipt for all files of a post, from the post's id.
+    pub const FILES_RECEIPT: &str = "kukuri v1 files receipt";
+    /// One hash of a list of ids.
+    pub const LIST_OF_IDS: &str = "kukuri v1 list of ids";
     /// Salt of the owner key that a shared secret gives, from the topic's name.
     pub const SHARED_SECRET: &str = "kukuri v1 shared secret";
 }

@@ -9,8 +9,8 @@ use async_trait::async_trait;
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, PeerId, SignedEvent, TopicId, UnixMs, VerifiedEvent,
     event::STATEMENT_KIND,
-    limits::{EVENT_FUTURE_MS_MAX, POST_FILES_MAX},
-    mailbox::SMALL_COPY_KIND,
+    limits::{EVENT_FUTURE_MS_MAX, POST_FILES_MAX, POST_POINTERS_MAX},
+    mailbox::{Pointer, SMALL_COPY_KIND},
     wire::SetSummary,
 };
 use kukuri_ports::{
@@ -168,6 +168,21 @@ pub(super) const SMALL_COPIES: &str = "
     WHERE t.topic = ?1 AND t.created_at = ?2 AND t.ms = ?3 AND e.author = ?4 AND e.kind = ?5
     ORDER BY t.id
     LIMIT ?6";
+
+pub(super) const POINTERS: &str = concat!(
+    "
+    SELECT e.*
+    FROM topic_events t
+    LEFT JOIN own_events o
+        ON o.topic = t.topic AND o.created_at = t.created_at AND o.ms = t.ms AND o.id = t.id
+    CROSS JOIN events e ON e.id = t.id
+    WHERE t.topic = ?1 AND t.created_at = ?2 AND t.ms = ?3 AND e.author = ?4 AND e.kind = ?5
+        AND e.content = '' AND ",
+    is_live!("?7"),
+    "
+    ORDER BY t.id
+    LIMIT ?6"
+);
 
 /// Selects the newest events of a topic. The second column is true if another device wrote the
 /// event and its kind is not `?3`.
@@ -503,6 +518,27 @@ impl EventLog for Database {
         self.read(move |conn| {
             let values = params![topic.0, created_at, ms, author.0, SMALL_COPY_KIND, limit];
             sql::rows(conn, SMALL_COPIES, values, signed_event)
+        })
+        .await
+    }
+
+    async fn pointers(
+        &self,
+        topic: TopicId,
+        posts: Vec<(EventOrder, AuthorId)>,
+    ) -> Result<Vec<SignedEvent>, StoreError> {
+        let now = self.now();
+        let limit = to_column(POST_POINTERS_MAX as u64);
+        self.read(move |conn| {
+            let mut pointers = Vec::new();
+            for (post, author) in &posts {
+                let at = Pointer::time_for(*post);
+                let secs = to_column(at.secs());
+                let ms = at.subsec_ms();
+                let values = params![topic.0, secs, ms, author.0, SMALL_COPY_KIND, limit, now];
+                pointers.extend(sql::rows(conn, POINTERS, values, signed_event)?);
+            }
+            Ok(pointers)
         })
         .await
     }

@@ -81,6 +81,14 @@ impl<T: PartialEq + 'static> Form<Vec<T>> {
             kept
         })
     }
+
+    /// Refuses a longer list.
+    pub(super) fn at_most(self, max: usize) -> Self {
+        Form::new(self.kind, move |value| match self.read(value)? {
+            items if items.len() > max => Err(format!("expected at most {max} items")),
+            items => Ok(items),
+        })
+    }
 }
 
 /// A single value, which `parse` reads from its text.

@@ -11,7 +11,12 @@ use kukuri_application::{
     ports::KeyStore,
     protocol::membership::ROTATE_DAYS,
 };
-use kukuri_domain::{TopicName, mailbox::RelayUrl, peer::PeerSpec};
+use kukuri_domain::{
+    TopicName,
+    limits::FILE_SERVERS_MAX,
+    mailbox::{FileServerUrl, RelayUrl},
+    peer::PeerSpec,
+};
 use serde::{Deserialize, Serialize};
 use url::Url;
 
@@ -20,7 +25,7 @@ use super::{
     forms::{self, Form, address, ceiling, list, number, path, size, switch, word},
     keys::{Key, Kind, settings},
     sources::{Values, origin_of},
-    values,
+    values::{self, AllowedServer},
 };
 
 /// The default quota of a public topic: a million posts of ordinary length. A flood ends there.
@@ -40,6 +45,15 @@ const SUGGESTED_RELAYS: [&str; 6] = [
     "wss://nostr.data.haus",
     "wss://relay.nostr.wirednet.jp",
     "wss://yabu.me",
+];
+
+/// Public Blossom servers that are said to take encrypted files.
+const FILE_SERVERS: [&str; 5] = [
+    "https://nostr.download",
+    "https://blossom.ditto.pub",
+    "https://blossom.data.haus",
+    "https://files.sovbit.host",
+    "https://cdn.hzrd149.com",
 ];
 
 settings! {
@@ -146,9 +160,14 @@ settings! {
         /// Nostr servers that kukuri tries, in this order, when you switch on a mailbox without naming any.
         #[key("mailbox.suggested", default = SUGGESTED_RELAYS, form = list(values::parse_relay).without_repeats())]
         pub suggested: Vec<RelayUrl>,
-        /// URLs of Nostr servers that a mailbox may use although they have a private address or lack TLS.
-        #[key("mailbox.allow", default = [], form = list(values::parse_relay))]
-        pub allow: Vec<RelayUrl>,
+        /// Up to eight Blossom servers at which the files of a mailbox wait, encrypted; an empty list for none; the
+        /// default list serves only mailboxes with one of the default Nostr servers.
+        #[key("mailbox.file_servers", default = FILE_SERVERS, form = list(values::parse_file_server).without_repeats().at_most(FILE_SERVERS_MAX))]
+        pub file_servers: Vec<FileServerUrl>,
+        /// URLs of Nostr servers and file servers that a mailbox may use although they have a private address or lack
+        /// TLS.
+        #[key("mailbox.allow", default = [], form = list(values::parse_allowed))]
+        pub allow: Vec<AllowedServer>,
     }
 
     /// The table `storage`.

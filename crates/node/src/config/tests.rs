@@ -396,6 +396,28 @@ fn suggested_relays_stand_once_and_may_be_none() {
 }
 
 #[test]
+fn a_node_has_up_to_eight_file_servers() {
+    let list = |count: usize| {
+        let urls = Vec::from_iter((0..count).map(|n| format!("s{n}.example")));
+        format!("mailbox.file_servers = {urls:?}\n")
+    };
+    for count in [0, 8] {
+        let settings = load_from(&list(count), &[], &[]).expect("valid");
+        assert_eq!(settings.mailbox.file_servers.len(), count);
+    }
+    assert!(refused(&list(9), &[], &[]).contains("at most 8"));
+    let message = refused(
+        "mailbox.file_servers = 'wss://a.example/secret'\n",
+        &[],
+        &[],
+    );
+    assert!(
+        message.contains("https://") && !message.contains("secret"),
+        "{message}"
+    );
+}
+
+#[test]
 fn a_folder_in_the_url_of_a_relay_is_ignored() {
     for (written, used) in [
         ("https://relay.example", "https://relay.example"),
@@ -412,7 +434,7 @@ fn a_folder_in_the_url_of_a_relay_is_ignored() {
 fn the_path_of_a_relay_is_not_repeated() {
     let settings = typed("mailbox.allow", "'ws://a.example/secret'");
     assert!(!format!("{settings:?}").contains("secret"));
-    let message = refused("mailbox.allow = 'https://a.example/secret'\n", &[], &[]);
+    let message = refused("mailbox.allow = 'ftp://a.example/secret'\n", &[], &[]);
     assert!(message.contains("'a.example'"), "{message}");
     assert!(!message.contains("secret"), "{message}");
 }

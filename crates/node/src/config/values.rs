@@ -3,8 +3,20 @@
 use std::net::{AddrParseError, SocketAddr};
 
 use bytesize::ByteSize;
-use kukuri_domain::{mailbox::RelayUrl, peer::PeerSpec};
+use kukuri_domain::{
+    mailbox::{FileServerUrl, RelayUrl},
+    peer::PeerSpec,
+};
 use url::Url;
+
+/// A server that may have a private address, or lack TLS.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum AllowedServer {
+    /// A Nostr relay.
+    Relay(RelayUrl),
+    /// A file server.
+    Files(FileServerUrl),
+}
 
 /// Parses `ip:port`. `4880`, `:4880` and `localhost:4880` mean that port of the loopback.
 ///
@@ -74,11 +86,27 @@ pub(super) fn parse_url_without_folder(text: &str) -> Result<String, String> {
 
 /// The message shows only the start of the text: a path may be a secret, and reports quote such messages.
 pub(super) fn parse_relay(text: &str) -> Result<RelayUrl, String> {
-    text.parse().map_err(|error| {
-        let rest = text.split_once("://").map_or(text, |(_, rest)| rest);
-        let host = rest.split(['/', '?', '#']).next().unwrap_or_default();
-        format!("the item with '{host}': {error}")
-    })
+    text.parse().map_err(|error| name_host(text, error))
+}
+
+pub(super) fn parse_file_server(text: &str) -> Result<FileServerUrl, String> {
+    text.parse().map_err(|error| name_host(text, error))
+}
+
+/// Reads a URL with `http:` or `https:` as a file server, and any other as a relay.
+pub(super) fn parse_allowed(text: &str) -> Result<AllowedServer, String> {
+    let scheme = text.trim().split_once("://").map(|(scheme, _)| scheme);
+    match scheme.map(str::to_ascii_lowercase).as_deref() {
+        Some("http" | "https") => parse_file_server(text).map(AllowedServer::Files),
+        _ => parse_relay(text).map(AllowedServer::Relay),
+    }
+}
+
+/// Says which URL is wrong, without its path.
+fn name_host(text: &str, error: impl std::fmt::Display) -> String {
+    let rest = text.split_once("://").map_or(text, |(_, rest)| rest);
+    let host = rest.split(['/', '?', '#']).next().unwrap_or_default();
+    format!("the item with '{host}': {error}")
 }
 
 pub(super) fn parse_peer(text: &str) -> Result<PeerSpec, String> {

@@ -242,6 +242,18 @@ pub trait EventLog: Send + Sync {
         post: &SignedEvent,
     ) -> Result<Vec<SignedEvent>, StoreError>;
 
+    /// The [live](Self::get_live) events that may be [pointers](kukuri_domain::mailbox::Pointer) for these posts, each
+    /// of which is given with its author: those of that kind without content, by that author, one millisecond later.
+    /// At most [`POST_POINTERS_MAX`](kukuri_domain::limits::POST_POINTERS_MAX) for each post, in the order of their ids.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn pointers(
+        &self,
+        topic: TopicId,
+        posts: Vec<(EventOrder, AuthorId)>,
+    ) -> Result<Vec<SignedEvent>, StoreError>;
+
     /// Up to `limit` ids of events that other devices wrote, newest first, without statements. Only the newest
     /// [`RECEIVED_SEARCHED_MAX`] events are searched.
     ///
@@ -328,7 +340,7 @@ pub struct OwnEvents {
     pub written: Range<UnixMs>,
     /// Events that count as written here although the store does not know it, as after a restore.
     pub also: BTreeSet<EventId>,
-    /// Whether it selects the small copies of pictures, or all other events.
+    /// Whether it selects the small copies of pictures and the pointers, which have the same kind, or all other events.
     pub are_small_copies: bool,
     /// The limit on their total size, measured by [`packed_len`].
     pub bytes_max: usize,

@@ -11,6 +11,11 @@ const PAUSE_MS_MAX: u64 = 60 * 60_000;
 const EARLY_PER_HOUR_MAX: usize = 6;
 const HOUR_MS: u64 = 60 * 60_000;
 
+/// The pause that follows one of this length, or the first one after 0.
+pub(super) fn next_pause_ms(last_ms: u64) -> u64 {
+    (2 * last_ms).clamp(PAUSE_MS, PAUSE_MS_MAX)
+}
+
 /// A pause that doubles with each failure.
 #[derive(Debug, Default)]
 pub(super) struct Backoff {
@@ -20,7 +25,7 @@ pub(super) struct Backoff {
 
 impl Backoff {
     pub(super) fn fail(&mut self, now_ms: u64) {
-        self.pause_ms = (2 * self.pause_ms).clamp(PAUSE_MS, PAUSE_MS_MAX);
+        self.pause_ms = next_pause_ms(self.pause_ms);
         self.ends_at_ms = now_ms + self.pause_ms;
     }
 

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kukuri_domain::{
     EventId, SignedEvent, UnixMs,
     limits::{MAILBOX_PARCELS, PARCEL_EVENTS_BYTES_MAX, PARCEL_LIFE_MS_LEAST},
-    mailbox::{Address, Contents, HEAD, ParcelLabel, SMALL_COPY_KIND, packed_len},
+    mailbox::{Address, Contents, HEAD, ParcelLabel, is_small_copy, packed_len},
 };
 
 use super::{
@@ -206,10 +206,10 @@ fn pack(role: Role, own: &OwnParcels, wanted: &Wanted, now: UnixMs) -> Vec<Due> 
     let lacks_taking = missing
         .iter()
         .any(|event| wanted.members.takings.contains(&event.id()));
-    let urgency_of = |event: &&SignedEvent| match event.kind() {
+    let urgency_of = |event: &&SignedEvent| match event {
         _ if event.is_statement() && lacks_taking => Urgency::Removal,
         _ if event.is_statement() => Urgency::Upkeep,
-        SMALL_COPY_KIND => Urgency::Picture,
+        _ if is_small_copy(event) => Urgency::Picture,
         _ => Urgency::Post,
     };
     let mut plan = Vec::new();

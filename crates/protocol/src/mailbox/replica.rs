@@ -3,7 +3,10 @@
 //!
 //! Must never let an older parcel replace a newer one from the same read.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
 
 use kukuri_domain::{
     EventId, Now, UnixMs,
@@ -46,6 +49,8 @@ pub(super) struct Replica {
     pub(super) receipts: BTreeMap<ParcelId, EventId>,
     /// The heads of others, unless they are blank.
     heads: BTreeMap<Address, Head>,
+    /// The receipts in the latest head of each address, which count while `heads` has that head.
+    pub(super) head_receipts: BTreeMap<Address, Arc<BTreeSet<EventId>>>,
     /// The decrypted parcels whose contents are not stored yet.
     pub(super) waiting: BTreeMap<ParcelId, Waiting>,
     /// The requests, by the addresses of their invites.
@@ -113,6 +118,7 @@ impl Replica {
             sent: BTreeMap::new(),
             receipts: BTreeMap::new(),
             heads: BTreeMap::new(),
+            head_receipts: BTreeMap::new(),
             waiting: BTreeMap::new(),
             requests: BTreeMap::new(),
             due: Vec::new(),
@@ -214,6 +220,9 @@ impl Replica {
                 opens_here: contents.is_some(),
             };
             self.heads.insert(writer, head);
+            let receipts = contents.iter().flat_map(|it| it.receipts.iter().copied());
+            self.head_receipts
+                .insert(writer, Arc::new(receipts.collect()));
         }
         self.waiting.remove(&key);
         if let Some(contents) = contents.filter(|_| self.role != Role::Clear) {

@@ -10,7 +10,7 @@ use std::{
 
 use kukuri_domain::{
     AuthorId, DeviceId, EventId, Now, TopicId, UnixMs,
-    mailbox::{Address, RelayUrl},
+    mailbox::{Address, RelayUrl, ServerId},
 };
 use kukuri_ports::COMPLETE_SHOWN_MAX;
 use serde::{Deserialize, Serialize};
@@ -68,6 +68,36 @@ pub struct Evidence {
     pub pause: Option<Pause>,
     /// How far the request has come with which this device waits by a kept invite.
     pub request: Option<RequestState>,
+    /// The latest head of each other device that has access.
+    pub heads: BTreeMap<DeviceId, HeadReceipts>,
+    /// What each relay proves by itself.
+    pub at_relays: Vec<RelayEvidence>,
+}
+
+/// The receipts in a device's head. They also name the file servers that it uses, and the posts whose files it has.
+#[derive(Debug, Clone)]
+pub struct HeadReceipts {
+    /// When the head was written, by its device's clock.
+    pub written_at: UnixMs,
+    /// Its receipts. Empty if this device cannot decrypt it.
+    pub receipts: Arc<BTreeSet<EventId>>,
+}
+
+/// The facts that the parcels at one relay prove.
+#[derive(Debug, Clone, Default)]
+pub struct RelayEvidence {
+    /// The own events that are in the mailbox there.
+    deposited: Arc<BTreeSet<EventId>>,
+    /// The latest receipts, at any relay, of each device of another person that has a head there.
+    readers: Vec<Arc<BTreeSet<EventId>>>,
+}
+
+impl RelayEvidence {
+    /// Whether these events wait there for another person who uses this file server.
+    pub(super) fn offers(&self, server: ServerId, events: &[EventId]) -> bool {
+        events.iter().all(|id| self.deposited.contains(id))
+            && self.readers.iter().any(|it| it.contains(&server))
+    }
 }
 
 /// Where a relay stands for one topic.
@@ -114,6 +144,7 @@ impl Evidence {
         };
         let mut deposited = BTreeSet::new();
         let mut latest = BTreeMap::<AuthorId, Head>::new();
+        let mut counted = Vec::new();
         for (url, replica) in replicas {
             evidence.request = evidence.request.max(replica.judge_request(invites, now));
             if replica.role != Role::Use || !replica.is_known(now) || !members.is_in {
@@ -138,6 +169,7 @@ impl Evidence {
                 );
             }
             evidence.runs_twice |= replica.has_seen_copy();
+            counted.push(replica);
         }
         let everybody = members
             .devices
@@ -182,7 +214,48 @@ impl Evidence {
         evidence.has_log =
             !deposited.is_empty() && statements.all(|event| deposited.contains(&event.id()));
         evidence.deposited = Arc::new(deposited);
+        evidence.add_heads(&counted, wanted, addresses, now);
         evidence
+    }
+
+    /// Fills `heads` and `at_relays`, once `deposited` is known.
+    fn add_heads(
+        &mut self,
+        replicas: &[&Replica],
+        wanted: &Wanted,
+        addresses: &BTreeMap<Address, DeviceId>,
+        now: Now,
+    ) {
+        for replica in replicas {
+            for (address, Head { written_at, .. }) in replica.users(now) {
+                if let Some(device) = addresses.get(&address)
+                    && let Some(receipts) = replica.head_receipts.get(&address).cloned()
+                    && (self.heads.get(device)).is_none_or(|it| it.written_at < written_at)
+                {
+                    let head = HeadReceipts {
+                        written_at,
+                        receipts,
+                    };
+                    self.heads.insert(*device, head);
+                }
+            }
+        }
+        for replica in replicas {
+            let open = replica.users(now).filter(|(_, head)| head.opens_here);
+            let readers = open.filter_map(|(address, _)| {
+                let device = addresses.get(&address)?;
+                let is_others = !wanted.members.devices.get(device)?.others.is_empty();
+                let head = self.heads.get(device).filter(|_| is_others)?;
+                Some(head.receipts.clone())
+            });
+            let deposited = replica.deposited(wanted, now);
+            let deposited = deposited.filter(|id| self.deposited.contains(id));
+            let at_relay = RelayEvidence {
+                deposited: Arc::new(deposited.collect()),
+                readers: readers.collect(),
+            };
+            self.at_relays.push(at_relay);
+        }
     }
 
     /// Returns the newest events that have entered or left the mailbox, so that their delivery mark

@@ -12,7 +12,7 @@ use kukuri_domain::{
         EVENT_FUTURE_MS_MAX, MAILBOX_BYTES_MAX, MAILBOX_DEVICES_MAX, PARCEL_EVENTS_BYTES_MAX,
         PARCEL_LIFE_MS, PARCEL_LIFE_MS_LEAST, PARCEL_TAKINGS_MAX, UNCONFIRMED_LIFE_MS,
     },
-    mailbox::{SMALL_COPY_KIND, fingerprint, packed_len},
+    mailbox::{fingerprint, is_small_copy, packed_len},
 };
 use serde::{Deserialize, Serialize};
 
@@ -69,7 +69,7 @@ impl Rank {
         let age_ms = now.0.saturating_sub(event.order().at().0);
         match age_ms {
             _ if age_ms > PARCEL_LIFE_MS_LEAST && !Safeguard::WantForParcelLife.is_on() => None,
-            ..=PARCEL_LIFE_MS if event.kind() == SMALL_COPY_KIND => Some(Self::SmallCopy),
+            ..=PARCEL_LIFE_MS if is_small_copy(event) => Some(Self::SmallCopy),
             ..=PARCEL_LIFE_MS if is_confirmed => Some(Self::Confirmed),
             ..=PARCEL_LIFE_MS => Some(Self::Unconfirmed),
             ..=UNCONFIRMED_LIFE_MS if !is_confirmed => Some(Self::UnconfirmedAndOld),

@@ -9,7 +9,7 @@ use kukuri_domain::{
     EventId, Now, PeerId, SignedEvent, VerifiedEvent,
     event::{Meaning, Reply},
     limits::IDS_PER_FRAME_MAX,
-    mailbox::SmallCopy,
+    mailbox::find_post_of,
     roster::KEY_REQUEST_KIND,
 };
 use kukuri_ports::Origin;
@@ -242,7 +242,7 @@ impl Session {
                 self.push(Effect::RecordKeyRequest(event));
             }
             Meaning::Other if event.photo_of().is_some() => self.show_changed([event.id()]),
-            Meaning::Other => self.show_changed(SmallCopy::read(&event).map(|copy| copy.post)),
+            Meaning::Other => self.show_changed(find_post_of(&event)),
             Meaning::Endpoint(_) => {}
         }
     }

@@ -3,6 +3,7 @@
 //! Must never show a server's own words unescaped. Only the mailbox's own command shows the path of a URL, which
 //! may be a secret of the members.
 
+mod file_servers;
 #[cfg(test)]
 mod tests;
 
@@ -31,6 +32,10 @@ use crate::{
     text,
 };
 
+pub use file_servers::{
+    file_consent, files_not_deposited, waiting_for_file_servers, with_file_servers,
+};
+
 /// `kukuri topic mailbox`
 pub fn page(topic: &TopicView, mailbox: &MailboxView, now: UnixMs) -> String {
     let name = column(&topic.name, topic.id);
@@ -51,6 +56,7 @@ pub fn page(topic: &TopicView, mailbox: &MailboxView, now: UnixMs) -> String {
     for relay in &mailbox.relays {
         lines.push(format!("  {}  {}", relay.url, describe_relay(relay, now)));
     }
+    lines.extend(file_servers::page(&argument, mailbox, now));
     lines.extend(list_shortfalls(mailbox));
     lines.extend(warnings(&argument, mailbox));
     let is_idle = |relay: &MailboxRelay| relay.state == MailboxRelayState::Idle;
@@ -80,7 +86,7 @@ pub fn page(topic: &TopicView, mailbox: &MailboxView, now: UnixMs) -> String {
         ));
     }
     match (&mailbox.proposal, &mailbox.declined) {
-        (Some(open), _) => lines.push(question(topic, open)),
+        (Some(open), _) => lines.push(question(topic, mailbox, open)),
         (None, Some(declined)) => lines.push(say!(
             "you have said no to {servers}, which {who} suggests; to use it after all: kukuri topic mailbox {topic} --accept",
             "{who} さんが提案した {servers} は使わない設定です。やはり使うには: kukuri topic mailbox {topic} --accept",
@@ -293,7 +299,7 @@ pub fn notices(topic: &TopicView) -> Vec<String> {
     let Some(mailbox) = &topic.mailbox else {
         return joining;
     };
-    let proposal = mailbox.proposal.iter().map(|open| question(topic, open));
+    let proposal = list_questions(topic, mailbox);
     let pause = describe_pause(mailbox);
     let warnings = warnings(&name_or_id(topic), mailbox);
     proposal
@@ -424,7 +430,7 @@ pub fn status(topics: &[TopicView], now: UnixMs) -> Vec<String> {
     for topic in topics {
         let name = column(&topic.name, topic.id);
         let of_mailbox = topic.mailbox.iter().flat_map(|mailbox| {
-            let proposal = mailbox.proposal.iter().map(|open| question(topic, open));
+            let proposal = list_questions(topic, mailbox);
             list_shortfalls(mailbox)
                 .into_iter()
                 .chain(warnings(&name_or_id(topic), mailbox))
@@ -498,8 +504,18 @@ pub fn last_deposited(mailbox: &MailboxView) -> String {
     Vec::from_iter(lines).join("\n  ")
 }
 
+/// The open proposal, or else the open question about file servers.
+fn list_questions(
+    topic: &TopicView,
+    mailbox: &MailboxView,
+) -> impl Iterator<Item = String> + use<> {
+    let proposal = (mailbox.proposal.as_ref()).map(|open| question(topic, mailbox, open));
+    let files = file_servers::question(&name_or_id(topic), mailbox);
+    proposal.into_iter().chain(files)
+}
+
 /// A member's proposal, with the commands that answer it.
-fn question(topic: &TopicView, proposal: &MailboxProposal) -> String {
+fn question(topic: &TopicView, mailbox: &MailboxView, proposal: &MailboxProposal) -> String {
     let who = person_name(&proposal.by);
     let servers = hosts(&proposal.relays);
     let head = if proposal.relays.len() == 1 {
@@ -517,12 +533,22 @@ fn question(topic: &TopicView, proposal: &MailboxProposal) -> String {
             servers = servers
         )
     };
-    let answers = say!(
+    let files = mailbox
+        .files
+        .as_ref()
+        .map_or(&[][..], |it| &it.with_proposal);
+    let warning = with_file_servers(warning(), files);
+    let lines = [head, warning, answers(&name_or_id(topic))];
+    lines.join("\n").replace('\n', "\n  ")
+}
+
+/// The commands that answer a question about a mailbox.
+fn answers(topic: &str) -> String {
+    say!(
         "use it: kukuri topic mailbox {topic} --accept\nno: kukuri topic mailbox {topic} --decline",
         "使う: kukuri topic mailbox {topic} --accept\n使わない: kukuri topic mailbox {topic} --decline",
-        topic = name_or_id(topic)
-    );
-    [head, warning(), answers].join("\n").replace('\n', "\n  ")
+        topic = topic
+    )
 }
 
 /// The servers that have failed or not answered, and the [shortfalls](list_shortfalls).

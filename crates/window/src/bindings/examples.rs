@@ -125,6 +125,7 @@ pub(super) fn rendered() -> String {
     let receipts = ReceiptsView {
         delivery: Some(DeliveryView {
             is_in_mailbox: true,
+            files: Some(kukuri_application::views::MailboxFiles::InMailbox),
             ..DeliveryView::private(1, 2)
         }),
         recipients: [Some(AT), None].map(recipient).into(),

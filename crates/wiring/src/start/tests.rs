@@ -47,7 +47,15 @@ fn effects() -> Vec<Effect> {
         let services = mailbox::services(settings, &Default::default());
         format!("{:?}", services.suggested)
     };
+    let file_servers: Look =
+        |settings: &Settings| format!("{:?}", mailbox::file_server_list(settings));
     vec![
+        (
+            "mailbox.file_servers",
+            "a.example",
+            file_servers,
+            "a.example",
+        ),
         ("mailbox.allow", "ws://a.example", allowed, "a.example"),
         ("mailbox.suggested", "a.example", suggested, "a.example"),
         ("files.fetch", "all", files, "fetch: All"),

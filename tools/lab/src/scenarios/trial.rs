@@ -64,6 +64,11 @@ async fn without_servers() -> anyhow::Result<Vec<Check>> {
             said.err.contains("nos.lol, relay.primal.net") && said.out.contains("fails nos.lol: "),
             &said,
         ),
+        check(
+            "and so the file servers",
+            said.err.contains("nostr.download, ") && said.out.contains("fails nostr.download: "),
+            &said,
+        ),
         check("and without an address", is_redacted(&said.out), &said),
     ])
 }

@@ -7,6 +7,7 @@ import { writtenAt } from "../../domain/post";
 import { tallied } from "../../domain/reactions";
 import { fullTime } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
+import { whyFilesStay } from "../../i18n/mailboxFiles";
 import type { DeliveryView, PostView } from "../../ipc/bindings";
 import { IconButton } from "../Button";
 import { MenuItems, type MenuItem } from "../Menu";
@@ -137,7 +138,7 @@ function Delivery({ topic, post, delivery, onOpen }: DeliveryProps) {
       </span>
       <span className="grow">
         {words}{" "}
-        {leavesFilesBehind(post) ? <span className="help">{t.mailbox.delivery.files} </span> : null}
+        {leavesFilesBehind(post) ? <span className="help">{whyFilesStay(post, t)} </span> : null}
         {names.length === 0 ? null : (
           <span className="help ellipsis">
             {t.phone.waitsFor(t.conversation.among(names, lacking.length - names.length))}

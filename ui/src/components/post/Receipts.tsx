@@ -4,6 +4,7 @@ import { filesOf } from "../../domain/files";
 import { isolated, nameOf } from "../../domain/names";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
+import { whyFilesStay } from "../../i18n/mailboxFiles";
 import * as ipc from "../../ipc";
 import type { DeliveryView, PostView, RecipientView } from "../../ipc/bindings";
 import { useHasNamesake } from "../../stores/people/contacts";
@@ -62,6 +63,11 @@ export function Receipts({ topic, post, delivery, anchor, align, onClose }: Rece
     if (reach === "waiting") return c.whyWaiting[people === 1 ? "talk" : "private"];
     return fromMembers(lacking);
   };
+  const inMailbox = () => {
+    const { waits, waitsWithoutFiles } = t.mailbox.delivery;
+    const isWhole = filesOf(post).length === 0 || delivery.files === "in_mailbox";
+    return isWhole ? waits : waitsWithoutFiles(whyFilesStay(post, t));
+  };
   return (
     <Popover
       anchor={anchor}
@@ -83,9 +89,7 @@ export function Receipts({ topic, post, delivery, anchor, align, onClose }: Rece
         </ul>
       )}
       <p className="receipts-remark">
-        {isInMailbox
-          ? `${t.mailbox.delivery[filesOf(post).length > 0 ? "waitsWithoutFiles" : "waits"]} `
-          : null}
+        {isInMailbox ? `${inMailbox()} ` : null}
         {remark()}
       </p>
     </Popover>

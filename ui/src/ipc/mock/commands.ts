@@ -355,6 +355,8 @@ export function answersOf(world: World): Answers {
     "read.all": noFounders,
     "mailbox.show": ({ topic: name }) => topic(name).mailbox ?? NO_MAILBOX,
     "mailbox.suggested": () => SUGGESTED,
+    "mailbox.file_servers": () => [],
+    "mailbox.answer_files": noServers,
     "mailbox.add": noServers,
     "mailbox.answer": noServers,
     "mailbox.drop": noServers,

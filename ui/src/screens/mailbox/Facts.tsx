@@ -4,8 +4,9 @@ import { Fact } from "../../components/Fact";
 import { Told } from "../../components/Told";
 import { hostOf } from "../../domain/mailbox";
 import { useText } from "../../i18n";
-import type { MailboxProposal } from "../../ipc/bindings";
+import type { FileServersView, MailboxProposal } from "../../ipc/bindings";
 import { useOwn } from "../../stores/app/app";
+import { FileServersNamed } from "./FileServers";
 import { proposalLines } from "./sentences";
 
 type FactsProps = {
@@ -49,11 +50,18 @@ export function WhoSees({ urls }: { urls: readonly string[] }) {
   );
 }
 
-export function ProposalLines({ proposal }: { proposal: MailboxProposal }) {
+type ProposalProps = { proposal: MailboxProposal; files: FileServersView | undefined };
+
+export function ProposalLines({ proposal, files }: ProposalProps) {
   const t = useText();
-  return proposalLines(proposal, useOwn()?.pubkey, t).map((line) => (
-    <p key={line}>
-      <Told text={line} />
-    </p>
-  ));
+  return (
+    <>
+      {proposalLines(proposal, useOwn()?.pubkey, t).map((line) => (
+        <p key={line}>
+          <Told text={line} />
+        </p>
+      ))}
+      <FileServersNamed urls={files?.with_proposal} />
+    </>
+  );
 }

@@ -16,6 +16,7 @@ import type { MailboxView, TopicView, UnfitRelay } from "../../ipc/bindings";
 import { useToasts } from "../../stores/app/toasts";
 import { addServers, answerProposal, dropServers } from "../../stores/private/mailbox";
 import { Facts, Hosts, ProposalLines } from "./Facts";
+import { FileServers, FileServersNamed } from "./FileServers";
 import { warningsOf } from "./sentences";
 import { OwnServer, Servers, Unfit } from "./Servers";
 
@@ -28,7 +29,10 @@ export function MailboxDialog({ topic, onClose }: { topic: TopicView; onClose: (
   const { id } = topic;
   const isTalk = topic.talk !== undefined;
   const { value: mailbox, error: unread, reload } = useRead(ipc.mailbox, [id], { everyMs: ASK_MS });
-  const { value: suggested, error: unsuggested } = useRead(ipc.suggestedRelays, []);
+  const { value: relays, error: unsuggested } = useRead(ipc.suggestedRelays, []);
+  const { value: fileServers, error: unnamed } = useRead(ipc.fileServersFor, [""]);
+  // A yes covers the file servers, so nothing is offered until they are known. An older node has none.
+  const suggested = fileServers === null && unnamed === null ? null : relays;
   const { isBusy, error, ask } = useAsking();
   const [isTrying, setTrying] = useState(false);
   // Whoever types a server must not switch on with other servers by a slip, so those are not offered meanwhile.
@@ -96,13 +100,18 @@ export function MailboxDialog({ topic, onClose }: { topic: TopicView; onClose: (
           <>
             {isOff ? <Facts isTalk={isTalk} /> : <Summary mailbox={mailbox} />}
             {isOff && offer === null && suggested !== null && !isTyping ? (
-              <Suggested urls={suggested} isTalk={isTalk} />
+              <>
+                <Suggested urls={suggested} isTalk={isTalk} />
+                <FileServersNamed urls={fileServers} />
+              </>
             ) : null}
-            {isOff && offer !== null ? <ProposalLines proposal={offer} /> : null}
+            {isOff && offer !== null ? (
+              <ProposalLines proposal={offer} files={mailbox.files} />
+            ) : null}
             <Servers relays={mailbox.relays} onRemove={(url) => drop([url])} />
             {isOff || offer === null ? null : (
               <Notice kind="info">
-                <ProposalLines proposal={offer} />
+                <ProposalLines proposal={offer} files={mailbox.files} />
                 <div className="notice-actions">
                   <Button size="small" onClick={switchOn}>
                     {p.proposal.accept}
@@ -112,11 +121,18 @@ export function MailboxDialog({ topic, onClose }: { topic: TopicView; onClose: (
             )}
             <Unfit relays={unfit} />
             {isTyping || isOnlyOwn ? (
-              <OwnServer onAdd={(url) => add([url])} onCancel={isOnlyOwn ? null : stopTyping} />
+              <OwnServer
+                onAdd={(url) => add([url])}
+                onCancel={isOnlyOwn ? null : stopTyping}
+                coversFiles={mailbox.files?.is_accepted == null}
+              />
             ) : (
               <button type="button" className="link dialog-remark" onClick={() => setTyping(true)}>
                 {p.own.open}
               </button>
+            )}
+            {mailbox.files === undefined ? null : (
+              <FileServers topic={id} files={mailbox.files} onAnswered={() => void reload()} />
             )}
           </>
         )}

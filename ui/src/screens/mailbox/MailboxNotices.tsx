@@ -5,13 +5,14 @@ import { ErrorNotice, Notice } from "../../components/Notice";
 import { Told } from "../../components/Told";
 import { useAsking } from "../../components/useAsking";
 import { useRead } from "../../components/useRead";
-import { hostOf } from "../../domain/mailbox";
+import { hostOf, unansweredFileServers } from "../../domain/mailbox";
 import { isolated } from "../../domain/names";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { MailboxProposal, TopicView } from "../../ipc/bindings";
 import { answerProposal, dismissWarnings, replaceServers } from "../../stores/private/mailbox";
 import { Facts, ProposalLines, WhoSees } from "./Facts";
+import { FileQuestion } from "./FileServers";
 import { Offer } from "./Offer";
 import { lossesOf, warningsOf } from "./sentences";
 
@@ -25,6 +26,7 @@ type MailboxNoticesProps = NoticesProps & {
 export function MailboxNotices({ topic, waitingSince, onAnswered }: MailboxNoticesProps) {
   const t = useText();
   const proposal = topic.mailbox?.proposal ?? null;
+  const files = unansweredFileServers(topic.mailbox);
   const hasFailing = topic.mailbox?.relays.some((relay) => relay.is_replaceable === true) === true;
   return (
     <>
@@ -37,6 +39,9 @@ export function MailboxNotices({ topic, waitingSince, onAnswered }: MailboxNotic
       ))}
       <Losses topic={topic} onAnswered={onAnswered} />
       {hasFailing ? <Replacement topic={topic} onAnswered={onAnswered} /> : null}
+      {files === null ? null : (
+        <FileQuestion topic={topic.id} files={files} onAnswered={onAnswered} />
+      )}
       {proposal === null ? (
         <Offer topic={topic} waitingSince={waitingSince} onAnswered={onAnswered} />
       ) : (
@@ -123,7 +128,7 @@ export function Proposal({ topic, proposal, onAnswered }: ProposalProps) {
           </>
         ) : (
           <>
-            <ProposalLines proposal={proposal} />
+            <ProposalLines proposal={proposal} files={topic.mailbox?.files} />
             <Details label={t.more}>
               <Facts isTalk={topic.talk !== undefined} />
             </Details>

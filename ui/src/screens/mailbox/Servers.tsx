@@ -3,12 +3,14 @@ import { useId, useState } from "react";
 import { Button, FoldButton } from "../../components/Button";
 import { Field } from "../../components/Field";
 import { StatusIcon } from "../../components/signs/StatusIcon";
+import { useRead } from "../../components/useRead";
 import type { StepStatus } from "../../domain/lanes";
 import { hostOf } from "../../domain/mailbox";
-import { moment } from "../../domain/time";
-import { useLanguage, useText } from "../../i18n";
-import type { MailboxRelay, MailboxRelayState, RelayError, UnfitRelay } from "../../ipc/bindings";
-import { errorText } from "./sentences";
+import { useText } from "../../i18n";
+import * as ipc from "../../ipc";
+import type { MailboxRelay, MailboxRelayState, UnfitRelay } from "../../ipc/bindings";
+import { Failure, useMoment } from "./Failure";
+import { FileServersNamed } from "./FileServers";
 
 const STATUSES: Record<MailboxRelayState, StepStatus> = {
   idle: "waiting",
@@ -36,15 +38,11 @@ export function Servers({ relays, onRemove }: ServersProps) {
 function Server({ relay, onRemove }: { relay: MailboxRelay; onRemove: () => void }) {
   const t = useText();
   const p = t.mailbox;
-  const language = useLanguage();
+  const when = useMoment();
   const hostId = useId();
   const [isAddressShown, setAddressShown] = useState(false);
   const { url, state, failure, read_at, stored_at } = relay;
   const host = hostOf(url);
-  const when = (time: string) => {
-    const { isToday, date, clock } = moment(Date.parse(time), Date.now(), language);
-    return isToday ? clock : `${date} ${clock}`;
-  };
   const facts = [
     ...(state === "failing" && failure !== null ? [] : [p.states[state] ?? p.states.idle]),
     ...(read_at === null ? [] : [p.readAt(when(read_at))]),
@@ -100,31 +98,19 @@ export function Unfit({ relays }: { relays: readonly UnfitRelay[] }) {
   );
 }
 
-function Failure({ error, when }: { error: RelayError; when?: string }) {
-  const t = useText();
-  const text = errorText(error, t);
-  return (
-    <>
-      <p className="person-how">{when === undefined ? text : t.mailbox.failedAt(text, when)}</p>
-      {"detail" in error ? (
-        <p className="mailbox-detail selectable" dir="auto">
-          {error.detail}
-        </p>
-      ) : null}
-    </>
-  );
-}
-
 type OwnServerProps = {
   onAdd: (url: string) => void;
   /** Null if there is no other way to switch on. */
   onCancel: (() => void) | null;
+  /** Whether adding it also answers the question about file servers. */
+  coversFiles: boolean;
 };
 
-export function OwnServer({ onAdd, onCancel }: OwnServerProps) {
+export function OwnServer({ onAdd, onCancel, coversFiles }: OwnServerProps) {
   const t = useText();
   const p = t.mailbox.own;
   const [url, setUrl] = useState("");
+  const { value: fileServers } = useRead(coversFiles ? ipc.fileServersFor : null, [url]);
   return (
     <form
       className="dialog-remark"
@@ -144,6 +130,7 @@ export function OwnServer({ onAdd, onCancel }: OwnServerProps) {
         value={url}
         onText={setUrl}
       />
+      <FileServersNamed urls={fileServers} />
       <div className="device-buttons">
         <Button type="submit" look="main" size="small">
           {p.add}

@@ -320,3 +320,40 @@ it("names the messages that somebody lacks before the user leaves", async () => 
   const list = await screen.findByRole("list", { name: /Not everybody has confirmed this/ });
   expect(list).toHaveTextContent(/goodbye.*not confirmed by .Ken/);
 });
+
+const FILE_SERVER = { url: "https://files.example/k7Qx2", worked_at: null, failure: null };
+const withFiles = (is_accepted: boolean | null): MailboxView => ({
+  ...ON,
+  files: { is_accepted, servers: [FILE_SERVER], with_proposal: [] },
+});
+
+it("the questions about a mailbox name its file servers", async () => {
+  const files = { is_accepted: null, servers: [], with_proposal: [FILE_SERVER.url] };
+  const app = await openWith({ ...PROPOSED, files });
+  expect(screen.getByRole("region", { name: "Mailbox" })).toHaveTextContent("files.example");
+  expect(document.body).not.toHaveTextContent("k7Qx2");
+
+  answerWith(app.mock, { "mailbox.file_servers": () => ["https://other.example"] });
+  changeTopic(app.mock, FAMILY, { mailbox: become(app.mock, NO_MAILBOX) });
+  const { dialog } = await openDialog(app);
+  await dialog.findByRole("button", { name: "Switch on" });
+  expect(screen.getByRole("dialog")).toHaveTextContent("other.example");
+});
+
+it("an older mailbox asks once about file servers, and its page takes a no back", async () => {
+  const app = await openWith(withFiles(null));
+  const answer = vi.fn(({ accept }: { accept: boolean }) => {
+    become(app.mock, withFiles(accept));
+    return null;
+  });
+  answerWith(app.mock, { "mailbox.answer_files": answer });
+  const question = screen.getByRole("region", { name: "File servers" });
+  expect(question).toHaveTextContent("files.example");
+  await app.user.click(within(question).getByRole("button", { name: "No" }));
+  await waitFor(() => expect(question).not.toBeInTheDocument());
+
+  const { dialog, press } = await openDialog(app);
+  await press("Use file servers");
+  expect(await dialog.findByRole("list", { name: "File servers" })).toHaveTextContent("Not used");
+  expect(answer.mock.calls).toEqual([[{ accept: false }], [{ accept: true }]]);
+});

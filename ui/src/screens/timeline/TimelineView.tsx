@@ -176,10 +176,13 @@ export function TimelineView({ topic, own }: TimelineProps) {
     }
     if (waiting !== null) deliveryRemarks.set(waiting, t.conversation.waitsFor(isolated(title)));
   }
-  const { remark, remarkWithFiles } = t.mailbox.delivery;
+  const { remark, remarkWithFiles, remarkUploading } = t.mailbox.delivery;
   if (unanswered.inMailbox !== null) deliveryRemarks.set(unanswered.inMailbox, remark);
   const withFiles = posts.findLast(leavesFilesBehind);
-  if (withFiles !== undefined) deliveryRemarks.set(withFiles.event.id, remarkWithFiles);
+  if (withFiles !== undefined) {
+    const isUploading = withFiles.delivery?.files === "uploading";
+    deliveryRemarks.set(withFiles.event.id, isUploading ? remarkUploading : remarkWithFiles);
+  }
   const marks = readMarks.filter((mark) => members?.has(mark.person) === true);
   for (const [post, count] of readersOf(posts, own.pubkey, marks)) {
     deliveryRemarks.set(post, isTalk ? t.reading.read : t.reading.readBy(count));

@@ -74,6 +74,12 @@ export async function answerProposal(
   show(id, await ipc.answerMailbox(id, isAccepted, relays));
 }
 
+/** Says whether files may wait on servers. The answer holds for all topics, which the node then announces. */
+export async function answerFileServers(id: TopicId, isAccepted: boolean): Promise<void> {
+  await ipc.answerFileServers(isAccepted);
+  show(id, await ipc.mailbox(id));
+}
+
 /** Removes these servers, or without any switches the mailbox off. */
 export async function dropServers(id: TopicId, urls: string[]): Promise<void> {
   show(id, await ipc.dropRelays(id, urls));

@@ -37,7 +37,7 @@ const RECOUNT_WITHIN: Duration = Duration::from_secs(2);
 /// The reasons for which a command must go on waiting for a member, even if the mailbox has the event.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Needs {
-    /// The event has files, which do not go into the mailbox.
+    /// The event has files. Those of a post may follow it into the mailbox: see [`flush_files`].
     pub has_files: bool,
     /// The user requires that another device confirms the event.
     pub requires_receipt: bool,
@@ -131,6 +131,19 @@ pub async fn flush(
 ) -> Option<MailboxView> {
     let within_ms = u64::try_from(within.as_millis()).unwrap_or(u64::MAX);
     client.flush_mailbox(topic.into(), within_ms).await.ok()
+}
+
+/// Waits while this device's uploads and deletions at file servers advance, and then until the mailbox has their keys.
+/// If `within` is shorter than a command's usual wait, it limits the whole wait.
+pub async fn flush_files(client: &Client, topic: impl Into<TopicRef>, within: Duration) {
+    let within_ms = u64::try_from(within.as_millis()).unwrap_or(u64::MAX);
+    let limit = if within < USUAL_WAIT {
+        within
+    } else {
+        Duration::MAX
+    };
+    // Neither a timeout nor a failure loses anything. The caller reads afterwards how far the files have got.
+    let _ = timeout(limit, client.flush_mailbox_files(topic.into(), within_ms)).await;
 }
 
 /// Whether a text or a value of this size may be too large for the mailbox. Its event is larger, by base64 and by tags.

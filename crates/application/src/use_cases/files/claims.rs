@@ -41,6 +41,11 @@ impl Claims {
         }
     }
 
+    /// The time of a member's last confirmation in a topic.
+    pub(super) fn confirmed_at(&self, topic: TopicId, peer: PeerId) -> Option<UnixMs> {
+        self.0.get(&topic)?.get(&peer).copied()
+    }
+
     /// The members of each topic who claim files.
     pub(super) fn members(&self) -> impl Iterator<Item = (TopicId, PeerId)> {
         let all = self.0.iter();
@@ -91,10 +96,19 @@ impl Library {
         topic: TopicId,
         peers: &[PeerId],
     ) -> Result<(), Failure> {
-        let now = self.now();
+        self.open_claims_at(topic, peers, self.now()).await
+    }
+
+    /// Does the same as `open_claims` with another time.
+    pub(super) async fn open_claims_at(
+        &self,
+        topic: TopicId,
+        peers: &[PeerId],
+        at: UnixMs,
+    ) -> Result<(), Failure> {
         let updated = self.book.update_record(RECORD, |Claims(all)| {
             for peer in peers {
-                all.entry(topic).or_default().entry(*peer).or_insert(now);
+                all.entry(topic).or_default().entry(*peer).or_insert(at);
             }
         });
         Ok(updated.await?)

@@ -221,6 +221,12 @@ impl Download {
         requests
     }
 
+    /// Records a piece that came from a file server, whose parts have the outline too.
+    pub(super) fn add_piece(&mut self, index: u32) {
+        self.has_outline = true;
+        self.have.insert(index);
+    }
+
     /// The pieces that are written.
     pub(super) fn have(&self) -> &PieceSet {
         &self.have

@@ -3,6 +3,10 @@
 //! A [`Download`] decides which request goes to which member. This file sends those requests, checks each piece that
 //! arrives against the *outline* (the hashes of the file's pieces, which are checked against the file's own hash), and
 //! stores it. Must never write a byte that was not checked, nor record a piece as stored before it is on the disk.
+//!
+//! `from_servers` decides when an attempt asks a file server instead.
+
+mod from_servers;
 
 use std::{collections::HashMap, sync::Arc, time::Duration};
 
@@ -33,6 +37,7 @@ use crate::{
     ports::{FileChange, FileKey, FileStatus, FileUseQuery, Route, UsedBy},
     views::{Availability, FileState},
 };
+use from_servers::ServerSearch;
 
 /// The interval at which an attempt checks its timeouts and reports its progress.
 const TICK: Duration = Duration::from_millis(250);
@@ -158,12 +163,18 @@ impl Files {
         let local = self.ports.network.local_peer();
         // Members should begin at different pieces. Deriving the seed from the peer id keeps tests repeatable.
         let seed = u32::from_le_bytes([local.0[0], local.0[1], local.0[2], local.0[3]]);
+        let has_servers = !self.list_servers(key.topic).await?.is_empty();
         let mut attempt = Attempt {
             files: self,
             topic: &topic,
             key,
             need,
-            download: Download::new(key.file, record.pieces.clone(), candidates, seed, 0),
+            download: Download::new(key.file, record.pieces.clone(), Vec::new(), seed, 0),
+            servers: ServerSearch::new(if has_servers {
+                uses.clone()
+            } else {
+                Vec::new()
+            }),
             // A file of one piece needs no list of hashes, so its outline is known already. Otherwise this is `None`.
             outline: Outline::verify(key.file, Vec::new()),
             requests: FuturesUnordered::new(),
@@ -174,7 +185,7 @@ impl Files {
             began: Instant::now(),
             is_relayed: false,
         };
-        let ended = attempt.run(turn).await;
+        let ended = Box::pin(attempt.run_with_servers(turn, candidates, seed)).await;
         let outcome = match (ended, attempt.outline.clone()) {
             (Ok(()), Some(outline)) if attempt.download.is_complete() => {
                 let holders = Vec::from_iter(attempt.download.holders());
@@ -185,6 +196,7 @@ impl Files {
                 {
                     return Ok(Outcome::Later(FileState::Absent));
                 }
+                self.review_mailbox(key.topic);
                 // Tell the author's devices and the other holders that this device has a copy now.
                 let mut interested = Vec::from_iter(members.of(named.author).chain(holders));
                 interested.sort();
@@ -296,6 +308,7 @@ struct Attempt<'a> {
     key: FileKey,
     need: Need,
     download: Download,
+    servers: ServerSearch,
     outline: Option<Outline>,
     /// The outstanding requests, each with its member and that member's generation when it was sent.
     requests: FuturesUnordered<BoxFuture<'a, (PeerId, u32, Request, Reply)>>,
@@ -316,7 +329,7 @@ struct Attempt<'a> {
 }
 
 impl Attempt<'_> {
-    /// Runs until the download is complete or cancelled, or no member is left to ask.
+    /// Runs until the download is complete or cancelled, no member is left to ask, or a file server should be asked.
     async fn run(&mut self, turn: &Turn) -> Result<(), Failure> {
         let mut ticks = interval_at(Instant::now() + TICK, TICK);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -341,6 +354,9 @@ impl Attempt<'_> {
                     if queue.set_providers(&self.key, providers) || waits || have != told {
                         told = have;
                         self.files.announce(&[self.key]).await;
+                    }
+                    if self.should_ask_server(providers).await? {
+                        break;
                     }
                 }
                 Some((peer, generation, request, reply)) = self.requests.next() => {

@@ -359,8 +359,11 @@ impl Files {
         let changes = records.iter().map(|record| (record.key, change(record)));
         self.library.change(changes.collect()).await?;
         let own = records.iter().filter(|record| record.is_own);
-        self.announce_holders(&Vec::from_iter(own.map(|record| record.key)))
-            .await
+        let own = Vec::from_iter(own.map(|record| record.key));
+        if let Some(key) = own.first() {
+            self.review_mailbox(key.topic);
+        }
+        self.announce_holders(&own).await
     }
 
     /// Drops the claims of devices that will never report a dropped file.

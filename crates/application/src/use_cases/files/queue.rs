@@ -219,6 +219,18 @@ impl Queue {
         self.changed.notify_one();
     }
 
+    /// Retries one download at once, if it waits.
+    pub(super) fn retry_file(&self, key: FileKey) {
+        lock(&self.state).make_ready(key);
+        self.changed.notify_one();
+    }
+
+    /// Whether a download waits for a retry.
+    pub(super) fn is_waiting(&self, key: &FileKey) -> bool {
+        let state = lock(&self.state);
+        state.jobs.get(key).is_some_and(|job| job.due.is_some())
+    }
+
     /// Takes the neighbours that have connected during a file's attempt since the last call.
     pub(super) fn take_met(&self, key: &FileKey) -> Vec<PeerId> {
         let mut state = lock(&self.state);

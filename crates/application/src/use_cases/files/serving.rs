@@ -68,8 +68,6 @@ const BUSY: FileFrame = FileFrame::Refuse(FileRefusal::Busy);
 struct Server {
     streams: Slots,
     uploads: Slots,
-    /// Paces the pieces, so that the upload stays within the setting `upload_max`.
-    pieces: Pacer,
     /// Paces the file lookups for public topics, so that strangers cannot keep the database busy.
     lookups: Pacer,
 }
@@ -103,7 +101,6 @@ impl Files {
         let server = Arc::new(Server {
             streams: Slots::new(STREAMS),
             uploads: Slots::new(UPLOADS),
-            pieces: Pacer::default(),
             lookups: Pacer::default(),
         });
         let mut sessions = JoinSet::new();
@@ -277,11 +274,7 @@ impl<'a> Session<'a> {
             };
             self.upload = Some((slot, Instant::now()));
         }
-        if let Some(rate) = self.files.library.settings.upload_max {
-            let seconds = file.piece_len(index) as f64 / rate.max(1) as f64;
-            let cost = Duration::from_secs_f64(seconds);
-            self.server.pieces.wait(cost, Duration::ZERO).await;
-        }
+        self.files.pace_upload(file.piece_len(index)).await;
         let store = &self.files.library.store;
         let bytes = match grant {
             // The peer may have been removed from the topic during the wait.

@@ -1,7 +1,7 @@
 //! Writes a *small copy* of each picture in the user's posts: a scaled-down JPEG inside an event.
 //!
-//! A mailbox, in which posts wait at relays for members who are offline, carries events but no files. With the copy, a
-//! reader sees the picture before the file itself can be fetched. Copies are made in the background, and only in topics
+//! A mailbox, in which posts wait at relays for members who are offline, carries only events. With the copy, a
+//! reader sees the picture even if no file server has the file. Copies are made in the background, and only in topics
 //! with a mailbox. Must never make a post wait for them.
 
 use std::{collections::VecDeque, time::Duration};

@@ -149,6 +149,16 @@ impl Files {
                     self.consider(uses, Trigger::Arrival).await?;
                 }
                 arrivals.postponed.remove(&topic);
+            } else if !self.is_metered().await {
+                // A file that has come to a file server needs no public relay.
+                let waiting = arrivals.postponed.entry(topic).or_default();
+                let uploaded = self.filter_uploaded(topic, waiting).await?;
+                let keys = Vec::from_iter(uploaded.iter().map(|(named, _)| named.key));
+                if !keys.is_empty() {
+                    let uses = self.unmuted_uses(&keys).await?;
+                    self.consider(uses, Trigger::Arrival).await?;
+                    waiting.retain(|named| !keys.contains(&named.key));
+                }
             }
         }
         loop {
@@ -351,11 +361,13 @@ impl Files {
         let is_charged = matches!(origin, Origin::Contact | Origin::Shown)
             && !policy::is_archived(settings, topic.is_private);
         // Also allow a file that only the public relay holds back, if it exceeds the size limit for such relays. It
-        // will not be fetched over one, so queueing it costs nothing, and its state tells the user why it waits.
+        // will not be fetched over one, so queueing it costs nothing, and its state tells the user why it waits. A
+        // file at a file server needs no such relay either.
         let is_allowed = fits(topic)
             || fits(cheap)
-                && !settings.allows(Route::PublicRelay, size)
-                && !self.is_metered().await;
+                && !self.is_metered().await
+                && (!settings.allows(Route::PublicRelay, size)
+                    || !(self.filter_uploaded(named.key.topic, &[*named]).await?).is_empty());
         Ok(match (is_allowed, fits(cheap)) {
             (true, _) if !is_charged || self.charge(named.author, size).await? => Admission::Now,
             (false, true) => Admission::WhenCheap,
@@ -446,7 +458,7 @@ impl Files {
     }
 
     /// Whether traffic costs money. The user's setting decides, and without one the system is asked.
-    pub(super) async fn is_metered(&self) -> bool {
+    pub(crate) async fn is_metered(&self) -> bool {
         match (self.library.settings.is_metered, &self.metering) {
             (None, Some(metering)) => metering.is_metered().await,
             (set, _) => set.unwrap_or(false),

@@ -149,6 +149,7 @@ impl Driver {
             self.drive(Input::Topic(topic, TopicInput::MembersChanged));
         }
         if changes.has_new_network {
+            self.jobs.uploads.iter().for_each(|it| it.try_again());
             self.drive(Input::NetworkChanged);
         }
         for topic in changes.events {
@@ -185,6 +186,7 @@ impl Driver {
                     self.set_lost(lost);
                 }
                 self.drive(Input::Topic(topic, outcome));
+                self.jobs.wake_uploads();
             }
             Ended::Nothing => {}
         }
@@ -310,6 +312,7 @@ impl Driver {
                     .spawn(jobs.clone().forget_cleared(topic, url).in_current_span());
             }
             Effect::Read { topic, is_in } => {
+                jobs.wake_uploads();
                 let jobs = jobs.clone();
                 let now = jobs.ports.clock.now().unix;
                 let recording = async move {
@@ -323,6 +326,7 @@ impl Driver {
             // These events have reached the mailbox or are no longer known to be there, so their delivery icons (dots)
             // change.
             Effect::DotsChanged(topic, ids) => {
+                jobs.wake_uploads();
                 let announcing = jobs.clone().announce_dots(topic, ids).in_current_span();
                 self.tasks.spawn(async {
                     announcing.await;
@@ -334,6 +338,7 @@ impl Driver {
                 // which the pages of 0.5.0 would not know.
                 jobs.engine.broadcast(NodeEvent::changed(Changed::Names));
                 self.has_news.notify_one();
+                jobs.wake_uploads();
                 self.save_outcomes();
             }
             Effect::Wake { at_ms } => {

@@ -10,6 +10,7 @@
 //! could be encrypted for the removed member. See [`Snapshot`].
 
 use std::{
+    cmp::Reverse,
     collections::{BTreeMap, BTreeSet},
     sync::Arc,
 };
@@ -18,12 +19,12 @@ use kukuri_domain::{
     DeviceId, EventId, SignedEvent, TopicId, UnixMs,
     event::{INVITATION_KIND, Meaning, is_post},
     limits::{MAILBOX_BYTES_MAX, PARCEL_RECEIPTS_MAX},
-    mailbox::{RelayUrl, SMALL_COPY_KIND, SmallCopy, Tweak},
+    mailbox::{RelayUrl, SMALL_COPY_KIND, Tweak, find_post_of, is_small_copy},
     topic::GroupId,
 };
 use kukuri_protocol::mailbox::{Job, Mail, Outcome, Snapshot, TopicInput, loaded_times};
 
-use super::{mutes, open_parcel, warnings::Warnings};
+use super::{mutes, open_parcel, uploads::Uploads, warnings::Warnings};
 use crate::{
     Failure,
     engine::{
@@ -51,9 +52,15 @@ pub(super) struct Jobs {
     pub(super) holds: Arc<MailboxHolds>,
     pub(super) talks: Talks,
     pub(super) devices: Devices,
+    pub(super) uploads: Option<Arc<Uploads>>,
 }
 
 impl Jobs {
+    /// Tells the uploads to file servers that a mailbox has news.
+    pub(super) fn wake_uploads(&self) {
+        self.uploads.iter().for_each(|it| it.wake());
+    }
+
     /// The key with which this device signs and opens the parcels of a topic. It is derived from the device key.
     pub(super) fn address_key(&self, group: GroupId) -> Option<Arc<dyn Identity>> {
         let device = &self.ports.device;
@@ -74,7 +81,7 @@ impl Jobs {
                 merged.map(|()| (TopicInput::Merged, None))
             }
             Job::Load(in_parcels) => {
-                let loaded = self.load(topic, in_parcels).await;
+                let loaded = self.load(group, in_parcels).await;
                 loaded.map(|(snapshot, lost)| (TopicInput::Loaded(Box::new(snapshot)), Some(lost)))
             }
             Job::Review(findings) => {
@@ -167,9 +174,10 @@ impl Jobs {
     /// may be able to read.
     async fn load(
         &self,
-        topic: TopicId,
+        group: GroupId,
         in_parcels: BTreeSet<EventId>,
     ) -> Result<(Snapshot, BTreeSet<TopicId>), Failure> {
+        let topic = group.local_id();
         let mut is_clock_doubted = false;
         if let Some(running) = self.engine.topic(&topic) {
             // A relay may just have confirmed the clock, and a node that runs for one command ends soon.
@@ -191,12 +199,13 @@ impl Jobs {
         // from `events`, which may be held back below.
         let mut notices = self.holds.list_notices(topic).await?;
         events.retain(|event| !notices.contains(event));
+        self.add_pointers(topic, &mut events).await?;
         // Small copies are scaled-down pictures inside events. They have a size limit of their own.
         let mut small_copies = store
             .own_events(topic, query(true, MAILBOX_BYTES_MAX))
             .await?;
         let orphans = self.find_orphans(topic, &small_copies).await?;
-        small_copies.retain(|copy| !orphans.contains(&copy.id()));
+        small_copies.retain(|copy| is_small_copy(copy) && !orphans.contains(&copy.id()));
         // Of the events that the parcels hold but that were not loaded now, find those that were deleted or have
         // expired, so that they are erased from the relays.
         let mut unwanted = in_parcels;
@@ -220,9 +229,12 @@ impl Jobs {
         // Record when this device first used the mailbox. The warning that it was not read for weeks counts from then.
         self.update_warnings(topic, |it| it.begin(self.ports.clock.now().unix))
             .await;
-        let receipts = store
+        let mut receipts = store
             .newest_received(topic, PARCEL_RECEIPTS_MAX as u32)
             .await?;
+        if let Some(uploads) = &self.uploads {
+            receipts.extend(uploads.files.list_head_receipts(group).await?);
+        }
         let newest = store.newest(topic, 1, None).await?.pop();
         let mut welcome = self.load_welcome(topic).await?;
 
@@ -257,6 +269,24 @@ impl Jobs {
             is_clock_doubted,
         };
         Ok((snapshot, lost))
+    }
+
+    /// Adds the pointers of the posts among `events`, which have the keys of their files at file servers. They rank like
+    /// posts, so the events stay in order, newest first.
+    async fn add_pointers(
+        &self,
+        topic: TopicId,
+        events: &mut Vec<SignedEvent>,
+    ) -> Result<(), StoreError> {
+        let posts = events.iter();
+        let posts = posts.filter(|it| is_post(it.kind()) && !it.files().is_empty());
+        let posts = Vec::from_iter(posts.map(|post| (post.order(), post.author())));
+        if !posts.is_empty() {
+            events.extend(self.ports.store.pointers(topic, posts).await?);
+            events.sort_by_key(|event| Reverse(event.order()));
+            events.dedup();
+        }
+        Ok(())
     }
 
     /// Returns those of `events` whose receipt has been confirmed by everybody who was a member when they were written.
@@ -318,7 +348,7 @@ impl Jobs {
         Ok(ids)
     }
 
-    /// Returns the small copies of pictures whose posts have been deleted or have expired.
+    /// Returns the small copies and the pointers whose posts have been deleted or have expired.
     ///
     /// A small copy is a scaled-down picture in an event of its own. Stored deletions of older versions name only the
     /// post, so its small copies would otherwise stay in the mailbox.
@@ -327,11 +357,15 @@ impl Jobs {
         topic: TopicId,
         copies: &[SignedEvent],
     ) -> Result<BTreeSet<EventId>, StoreError> {
-        let copies = Vec::from_iter(copies.iter().filter_map(SmallCopy::read));
-        let posts = copies.iter().map(|copy| copy.post).collect();
+        let copies = Vec::from_iter(
+            copies
+                .iter()
+                .filter_map(|it| Some((it.id(), find_post_of(it)?))),
+        );
+        let posts = copies.iter().map(|(_, post)| *post).collect();
         let ended = self.find_ended(topic, posts).await?;
-        let orphans = copies.iter().filter(|copy| ended.contains(&copy.post));
-        Ok(orphans.map(SmallCopy::id).collect())
+        let orphans = copies.iter().filter(|(_, post)| ended.contains(post));
+        Ok(orphans.map(|(id, _)| *id).collect())
     }
 
     /// Makes screens refresh the delivery icon (the *dot*) of these events, whose state in the mailbox has changed.

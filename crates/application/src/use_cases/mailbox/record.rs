@@ -11,6 +11,7 @@
 //! device to lead the members away from the relays at which they would learn that this device was removed.
 
 mod changes;
+pub(crate) mod file_servers;
 mod pairing;
 
 use std::collections::{BTreeMap, BTreeSet};

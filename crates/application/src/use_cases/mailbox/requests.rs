@@ -8,6 +8,7 @@
 //! that the user can revert them.
 
 mod changing;
+mod file_servers;
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -124,6 +125,8 @@ impl Running {
             Vec::new()
         };
         if !added.is_empty() {
+            let new = Vec::from_iter(added.iter().filter(|it| !used.contains(it)).cloned());
+            mailboxes.accept_file_servers(&new).await?;
             self.change_choices(by, group, |choices| choices.add(group, &added))
                 .await?;
             self.propose_first(by, &target.topic, &added).await?;
@@ -220,6 +223,7 @@ impl Running {
             }
             .into());
         }
+        let used = self.stored.load_choices().await?.relays_of(id);
         let answer = |choices: &mut Choices| {
             // The answer applies to the relays that the user saw, or else to the unanswered ones. If all were answered
             // before, it applies to the whole proposal, so that the user can take back an earlier refusal.
@@ -247,6 +251,11 @@ impl Running {
             }
             choices.add(group, &relays)
         };
+        // The yes covers the file servers too. It is recorded first, so that the first head names them.
+        let mut answered = self.stored.load_choices().await?;
+        answer(&mut answered)?;
+        let new = Vec::from_iter(&answered.relays_of(id) - &used);
+        self.mailboxes()?.accept_file_servers(&new).await?;
         self.change_choices(by, group, answer).await?;
         self.announce_mailbox(id).await
     }

@@ -8,17 +8,20 @@ use std::collections::BTreeMap;
 use kukuri_domain::TopicId;
 use kukuri_protocol::mailbox::Status;
 
-use super::warnings::Warnings;
+use super::{uploads::LAST_LIST, warnings::Warnings};
 use crate::{
     Failure,
     engine::{Roster, talks::all_talks},
     use_cases::{
         context::Stored,
-        mailbox::record::{CHOICES, Choices, OUTCOMES, Proposal, find_proposal},
+        files::HEALTH,
+        mailbox::record::{
+            CHOICES, Choices, OUTCOMES, Proposal, file_servers::read_answer, find_proposal,
+        },
     },
     views::{
-        Hold, MailboxFailure, MailboxProposal, MailboxRelay, MailboxRelayState, MailboxView,
-        TopicView,
+        FileServerView, FileServersView, Hold, MailboxFailure, MailboxProposal, MailboxRelay,
+        MailboxRelayState, MailboxView, TopicView,
     },
 };
 
@@ -83,6 +86,7 @@ impl Stored {
         topic: TopicId,
     ) -> Result<MailboxView, Failure> {
         let mut view = self.show_proposal(choices, topic).await?;
+        view.files = self.show_file_servers(choices, topic, &view).await?;
         let Some(choice) = choices.get(topic).filter(|choice| choice.has_relays()) else {
             return Ok(view);
         };
@@ -165,6 +169,44 @@ impl Stored {
             has_log: evidence.has_log,
             ..view
         })
+    }
+
+    /// Builds the view of the file servers that go with a topic's relays, and with those that `view` says are proposed.
+    async fn show_file_servers(
+        &self,
+        choices: &Choices,
+        topic: TopicId,
+        view: &MailboxView,
+    ) -> Result<Option<FileServersView>, Failure> {
+        let used = choices.relays_of(topic);
+        let proposal = view.proposal.as_ref().or(view.declined.as_ref());
+        if used.is_empty() && proposal.is_none() {
+            return Ok(None);
+        }
+        let list = match self.mailboxes.as_ref().and_then(|it| it.uploads.as_ref()) {
+            Some(uploads) => uploads.services.list.clone(),
+            None => self.book.record(LAST_LIST).await?.unwrap_or_default(),
+        };
+        let is_accepted = read_answer(self.book.as_ref()).await?;
+        let mut health = self.book.record(HEALTH).await?.unwrap_or_default();
+        let servers = Vec::from_iter(list.list_for(&used).iter().map(|url| {
+            let health = health.remove(url).unwrap_or_default();
+            FileServerView {
+                url: url.clone(),
+                worked_at: health.worked_at,
+                failure: (health.failure).map(|(error, at)| MailboxFailure { error, at }),
+            }
+        }));
+        let proposed = proposal.filter(|_| is_accepted != Some(false));
+        let with_proposal = list
+            .list_for(proposed.iter().flat_map(|it| &it.relays))
+            .to_vec();
+        let has_any = !servers.is_empty() || !with_proposal.is_empty();
+        Ok(has_any.then_some(FileServersView {
+            is_accepted,
+            servers,
+            with_proposal,
+        }))
     }
 
     /// Builds a view that has only the relays that a member has proposed.

@@ -33,7 +33,7 @@ use crate::{
         lookup::scope::Scope,
         messages::receipt_queries::find_own_deletion,
     },
-    views::{DeliveryView, PostView, ReceiptsView, RecipientView},
+    views::{DeliveryView, MailboxFiles, PostView, ReceiptsView, RecipientView},
 };
 
 /// The most receipts that are read for an event of a public topic. It is more than one person has devices, so a receipt
@@ -68,6 +68,8 @@ struct Held {
     answered_by: BTreeSet<AuthorId>,
     /// Whether the event waits at a Nostr relay for members who are offline.
     is_in_mailbox: bool,
+    /// Whether its files wait at a file server, or why not.
+    files: Option<MailboxFiles>,
     /// To how many devices it was sent, and how many have it. It is set only for an edited or deleted post.
     changed_state: Option<PostState>,
 }
@@ -80,6 +82,7 @@ impl Held {
         // A post that members have confirmed leaves the mailbox after a while.
         self.is_in_mailbox &= post.is_in_mailbox || !post.receipts.is_empty();
         self.unconfirmed = post.unconfirmed;
+        self.files = post.files;
     }
 
     /// Whether these devices still have the event's files: `Ok` if one has confirmed it, otherwise `Err` with the time
@@ -292,6 +295,14 @@ impl<'a> Deliveries<'a> {
             ),
             _ => (None, Vec::new()),
         };
+        let mut files_states = BTreeMap::new();
+        if let Some(mailboxes) = self.stored.mailboxes.as_ref().filter(|_| mailbox.is_some()) {
+            let posts = events.iter().filter(|it| {
+                is_post(it.kind()) && receipts.contains_key(&it.id()) && !it.files().is_empty()
+            });
+            let posts = Vec::from_iter(posts.map(SignedEvent::id));
+            files_states = mailboxes.describe_files(topic, posts).await?;
+        }
         let deposited = mailbox.map(|it| it.evidence.deposited).unwrap_or_default();
         let mut all = BTreeMap::new();
         for event in events {
@@ -305,6 +316,7 @@ impl<'a> Deliveries<'a> {
             let mut held = Held {
                 is_in_mailbox: deposited.contains(&event.id())
                     || first_messages.iter().any(|it| it.at == event.order().at()),
+                files: files_states.remove(&event.id()),
                 ..Held::default()
             };
             // For an event without files, every receipt counts.
@@ -427,6 +439,7 @@ impl<'a> Deliveries<'a> {
         Ok(DeliveryView {
             is_on_own_device,
             is_in_mailbox: held.is_in_mailbox,
+            files: held.files,
             files_unconfirmed_since: counted.into_iter().filter_map(Result::err).min(),
             ..view
         })

@@ -65,8 +65,10 @@ impl Talks {
         let edits = store
             .get(topic, store.edits_of(topic, found.id).await?)
             .await?;
-        // The deletion covers the post, its edits, and the scaled-down copies of its pictures.
+        // The deletion covers the post, its edits, the scaled-down copies of its pictures, and its pointers.
         let mut parts = store.small_copies(topic, &post.event).await?;
+        let place = vec![(post.event.order(), post.event.author())];
+        parts.extend(store.pointers(topic, place).await?);
         parts.extend(edits.into_iter().map(|edit| edit.event));
         parts.push(post.event);
         // A deletion must not be older than what it deletes, so it gets the time of the newest part. No member receives

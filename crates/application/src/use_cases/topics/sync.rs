@@ -87,8 +87,8 @@ impl Running {
         self.sync_by(topic, plan).await
     }
 
-    /// Like `sync_topics`, but exchanges with the mailboxes first. If all of them could be read, it waits only briefly
-    /// for a member.
+    /// Like `sync_topics`, but exchanges with the mailboxes and their file servers first. If all mailboxes could be read,
+    /// it waits only briefly for a member.
     pub(crate) async fn sync_mailboxes(
         &self,
         topic: Option<&TopicRef>,
@@ -104,6 +104,10 @@ impl Running {
             mailboxes
                 .flush(id, end.saturating_duration_since(Instant::now()))
                 .await;
+            // The time at file servers does not count, because each request there ends once it stops advancing.
+            let rest = end.saturating_duration_since(Instant::now());
+            mailboxes.flush_files(id, true, rest).await?;
+            end = sleep(rest).deadline();
         }
         let mut are_read = true;
         for joined in self.stored.list_joined().await? {

@@ -8,7 +8,7 @@ use kukuri_application::{
 };
 use kukuri_domain::{
     EntryKey, TopicRef,
-    mailbox::{PROPOSAL_KEY, RelayUrl, read_proposal},
+    mailbox::{FileServerUrl, PROPOSAL_KEY, RelayUrl, read_proposal},
     words,
 };
 use kukuri_node::{
@@ -106,7 +106,8 @@ impl<'a> Target<'a> {
     async fn add(&self, typed: &[RelayUrl], is_agreed: bool) -> Result<(), Failure> {
         let is_new = |url: &RelayUrl| !self.before.is_on() || !has_relay(&self.before, url);
         if typed.iter().any(is_new) {
-            self.console.remark(&lines::consent(typed));
+            let consent = self.name_file_servers(lines::consent(typed), typed).await?;
+            self.console.remark(&consent);
         } else if !self.before.is_on() {
             self.confirm_suggested(is_agreed).await?;
         }
@@ -174,6 +175,7 @@ impl<'a> Target<'a> {
             return Ok(());
         }
         let suggestion = lines::suggestion(&suggested);
+        let suggestion = self.name_file_servers(suggestion, &suggested).await?;
         if is_agreed || !has_terminal() {
             self.console.remark(&suggestion);
             return Ok(());
@@ -208,6 +210,12 @@ impl<'a> Target<'a> {
 
     /// Answers for the relays that it names, and never for others that are proposed meanwhile.
     async fn answer(&self, is_accepted: bool, is_agreed: bool) -> Result<(), Failure> {
+        let file_servers = self.list_file_servers_to_answer(is_accepted);
+        if !file_servers.is_empty() {
+            return self
+                .answer_files(&file_servers, is_accepted, is_agreed)
+                .await;
+        }
         let seen = self.list_proposed().await?;
         if is_accepted {
             self.confirm_proposed(&seen, is_agreed).await?;
@@ -221,6 +229,52 @@ impl<'a> Target<'a> {
         self.flush().await?;
         self.show(json!({ "accepted": seen }), Some(lines::accepted(&seen)))
             .await
+    }
+
+    /// The file servers that an answer is about. There are none while a proposal is open, or if it would change nothing.
+    fn list_file_servers_to_answer(&self, is_accepted: bool) -> Vec<FileServerUrl> {
+        let before = &self.before;
+        let files = before.files.iter().filter(|files| {
+            // A script may repeat its no to a proposal.
+            let is_repeated =
+                !is_accepted && before.declined.is_some() && files.is_accepted.is_some();
+            before.proposal.is_none() && files.is_accepted != Some(is_accepted) && !is_repeated
+        });
+        let servers = files.flat_map(|files| &files.servers);
+        servers.map(|server| server.url.clone()).collect()
+    }
+
+    async fn answer_files(
+        &self,
+        servers: &[FileServerUrl],
+        is_accepted: bool,
+        is_agreed: bool,
+    ) -> Result<(), Failure> {
+        if is_accepted {
+            let is_agreed = is_agreed || self.console.is_json;
+            self.confirm_servers(&lines::file_consent(servers), is_agreed)
+                .await?;
+        }
+        self.client.answer_file_servers(is_accepted).await?;
+        // The answer holds for all topics, whose heads name the servers.
+        let flushing = async {
+            let topics = mailbox::flush_topics(self.client, FLUSH_WITHIN, |_| true).await;
+            if !is_accepted && !topics.is_empty() && self.access.own_node().is_some() {
+                mailbox::flush_files(self.client, &self.topic, FLUSH_WITHIN).await;
+            }
+        };
+        waiting::announced(self.console, waiting::for_servers(), flushing).await;
+        self.show(json!({}), None).await
+    }
+
+    /// Appends to a question about these relays the file servers that its yes covers too.
+    async fn name_file_servers(
+        &self,
+        question: String,
+        relays: &[RelayUrl],
+    ) -> Result<String, Failure> {
+        let servers = self.client.suggested_file_servers(to_texts(relays)).await?;
+        Ok(lines::with_file_servers(question, &servers))
     }
 
     /// The relays that an answer is about. Never empty: the node would then take whatever is proposed by then.
@@ -244,11 +298,12 @@ impl<'a> Target<'a> {
     /// Names the proposed relays, and asks on a terminal whether to use them.
     async fn confirm_proposed(&self, relays: &[RelayUrl], is_agreed: bool) -> Result<(), Failure> {
         if is_agreed || self.console.is_json || !has_terminal() {
-            self.console.remark(&lines::consent(relays));
+            let consent = self.name_file_servers(lines::consent(relays), relays);
+            self.console.remark(&consent.await?);
             return Ok(());
         }
-        self.confirm_servers(&lines::proposed_servers(relays), false)
-            .await
+        let servers = self.name_file_servers(lines::proposed_servers(relays), relays);
+        self.confirm_servers(&servers.await?, false).await
     }
 
     /// Says which servers a mailbox gets, and asks on a terminal.

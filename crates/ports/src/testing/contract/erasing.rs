@@ -468,7 +468,11 @@ fn events_for_backup() -> Vec<(VerifiedEvent, Left)> {
             Draft::small_copy(&lobby(), of.order(), file(1).hash(), b"jpeg"),
         )
     };
+    let pointer =
+        |of: &VerifiedEvent| signed(1, Draft::pointer(&lobby(), of.order(), of.id(), &[]));
     vec![
+        (pointer(&lasting), Whole),
+        (pointer(&timed), Nothing),
         (small_copy(&lasting), Whole),
         (lasting, Whole),
         (small_copy(&timed), Nothing),

@@ -39,6 +39,7 @@ where
     deletions::check(&make).await;
     mailbox::check(&*make().await).await;
     mailbox::check_small_copies(&*make().await).await;
+    mailbox::check_pointers(&*make().await).await;
     sets::check(make).await;
 }
 

@@ -8,7 +8,7 @@ use kukuri_domain::{
     entry::{ENTRY_KIND, Entry},
     event::{EDIT_KIND, ERASABLE_KINDS, Meaning, is_post},
     limits::EVENT_FUTURE_MS_MAX,
-    mailbox::SmallCopy,
+    mailbox::find_post_of,
 };
 
 use super::{MemoryStore, Row, State, Topic, retention::bytes_of};
@@ -352,10 +352,10 @@ impl Row {
     }
 }
 
-/// The post of an edit, a reaction or a small copy.
+/// The post of an edit, a reaction, a small copy or a pointer.
 fn post_of(event: &SignedEvent) -> Option<EventId> {
     match event.meaning() {
         Meaning::Edit { target, .. } | Meaning::Reaction { target, .. } => Some(target),
-        _ => SmallCopy::read(event).map(|copy| copy.post),
+        _ => find_post_of(event),
     }
 }

@@ -11,8 +11,8 @@ use kukuri_domain::{
     AuthorId, EventId, EventOrder, PeerId, SignedEvent, TopicId, UnixMs, VerifiedEvent,
     entry::ENTRY_KIND,
     event::{is_post, membership::is_deletable},
-    limits::POST_FILES_MAX,
-    mailbox::SMALL_COPY_KIND,
+    limits::{POST_FILES_MAX, POST_POINTERS_MAX},
+    mailbox::{Pointer, SMALL_COPY_KIND},
     wire::SetSummary,
 };
 use tokio::sync::watch;
@@ -307,6 +307,27 @@ impl EventLog for MemoryStore {
                     && event.order().at() == post.order().at()
             });
             copies.take(POST_FILES_MAX).cloned().collect()
+        })
+    }
+
+    async fn pointers(
+        &self,
+        topic: TopicId,
+        posts: Vec<(EventOrder, AuthorId)>,
+    ) -> Result<Vec<SignedEvent>, StoreError> {
+        self.read(topic, |t| {
+            let mut pointers = Vec::new();
+            for (post, author) in posts {
+                let rows = t.rows.values().filter(|row| {
+                    row.event.kind() == SMALL_COPY_KIND
+                        && row.event.content().is_empty()
+                        && row.event.author() == author
+                        && row.event.order().at() == Pointer::time_for(post)
+                        && t.is_live(row)
+                });
+                pointers.extend(rows.take(POST_POINTERS_MAX).map(|row| row.event.clone()));
+            }
+            pointers
         })
     }
 

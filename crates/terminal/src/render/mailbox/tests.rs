@@ -1,7 +1,8 @@
 //! The lines about mailboxes, in both languages.
 
 use kukuri_application::views::{
-    AuthorView, MailboxFailure, MailboxGap, MailboxPause, Standing, TalkView,
+    AuthorView, FileServerView, FileServersView, MailboxFailure, MailboxGap, MailboxPause,
+    Standing, TalkView,
 };
 use kukuri_domain::{AuthorId, peer::ConnectionState};
 
@@ -299,4 +300,43 @@ fn the_page_says_that_the_clock_may_be_ahead_only_if_it_is_doubted() {
     assert!(!page_of(&mailbox).contains(sentence));
     mailbox.is_clock_doubted = true;
     assert!(page_of(&mailbox).contains(sentence));
+}
+
+#[test]
+fn the_page_asks_about_file_servers_and_then_says_what_each_last_did() {
+    let url = "https://files.example/secret".parse().expect("a URL");
+    let server = FileServerView {
+        url,
+        worked_at: None,
+        failure: refusing("one.example").failure,
+    };
+    let with_answer = |is_accepted| MailboxView {
+        files: Some(FileServersView {
+            is_accepted,
+            servers: vec![server.clone()],
+            with_proposal: vec![server.url.clone()],
+        }),
+        ..on(vec![ready("one.example")])
+    };
+    let [question] = &notices(&family(&with_answer(None)))[..] else {
+        panic!("one question");
+    };
+    assert!(question.contains("files.example.") && question.ends_with("--decline"));
+    assert!(page_of(&with_answer(Some(false))).ends_with("family --accept"));
+    assert_eq!(notices(&family(&with_answer(Some(false)))), [""; 0]);
+    let page = page_of(&with_answer(Some(true)));
+    assert!(
+        page.contains("secret  failed 2 min ago: it refuses"),
+        "{page}"
+    );
+    assert!(!page.contains('\x1b'));
+
+    let proposed = MailboxView {
+        proposal: Some(proposal()),
+        ..with_answer(None)
+    };
+    let [question] = &notices(&family(&proposed))[..] else {
+        panic!("the proposal covers the file servers");
+    };
+    assert!(question.contains("files.example") && !question.contains("secret"));
 }

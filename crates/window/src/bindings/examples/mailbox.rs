@@ -3,8 +3,8 @@
 use kukuri_application::{
     ports::RelayError,
     views::{
-        MailboxFailure, MailboxGap, MailboxPause, MailboxProposal, MailboxRelay, MailboxRelayState,
-        MailboxView, SwitchedOnView, UnfitRelay,
+        FileServerView, FileServersView, MailboxFailure, MailboxGap, MailboxPause, MailboxProposal,
+        MailboxRelay, MailboxRelayState, MailboxView, SwitchedOnView, UnfitRelay,
     },
 };
 use kukuri_domain::mailbox::RelayUrl;
@@ -32,6 +32,15 @@ fn relay(state: MailboxRelayState) -> MailboxRelay {
     }
 }
 
+fn file_server(state: MailboxRelayState) -> FileServerView {
+    let relay = relay(state);
+    FileServerView {
+        url: "files.example".parse().expect("a URL"),
+        worked_at: relay.stored_at,
+        failure: relay.failure,
+    }
+}
+
 /// A mailbox with every field, and a relay in each state.
 fn paused(pause: MailboxPause) -> MailboxView {
     use MailboxRelayState::{Clearing, Failing, Idle, Reading, Ready, Sending};
@@ -56,6 +65,11 @@ fn paused(pause: MailboxPause) -> MailboxView {
         left_out: 1,
         runs_twice: true,
         is_clock_doubted: true,
+        files: Some(FileServersView {
+            is_accepted: Some(true),
+            servers: [Ready, Failing].map(file_server).into(),
+            with_proposal: vec![file_server(Ready).url],
+        }),
     }
 }
 

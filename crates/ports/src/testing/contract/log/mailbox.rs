@@ -4,7 +4,7 @@ use kukuri_domain::{
     EntryValue, EventId, Hlc, PeerId, SignedEvent, TopicName, UnixMs,
     event::Draft,
     file::FileHash,
-    limits::{PARCEL_EVENTS_BYTES_MAX, POST_FILES_MAX},
+    limits::{PARCEL_EVENTS_BYTES_MAX, POST_FILES_MAX, POST_POINTERS_MAX},
     mailbox::{SMALL_COPY_KIND, packed_len},
 };
 
@@ -110,4 +110,40 @@ pub(super) async fn check_small_copies(store: &impl EventLog) {
     }
     copies.sort_by_key(SignedEvent::id);
     assert_eq!(found().await, copies[..POST_FILES_MAX]);
+}
+
+pub(super) async fn check_pointers(store: &impl EventLog) {
+    let name: TopicName = "lobby".parse().expect("a name");
+    let put = async |author, draft| {
+        let event = FakeIdentity::from_seed(author).sign_now(draft);
+        let event = event.expect("a draft");
+        let verified = event.clone().verify().expect("genuine");
+        let stored = store.commit(TOPIC, vec![verified], Origin::Peer).await;
+        stored.expect("commit");
+        event
+    };
+    // The pointers of this post lie in the next second, at the time of the next post.
+    let at = UnixMs(BASE.secs() * 1_000 - 1_001);
+    let post = put(1, Draft::post(&name, "a post", at)).await;
+    let next = put(1, Draft::post(&name, "", UnixMs(at.0 + 1))).await;
+    let pointer = |server| Draft::pointer(&name, post.order(), EventId([server; 32]), &[]);
+    let found = async || {
+        let posts = [&post, &next].map(|it| (it.order(), it.author()));
+        store.pointers(TOPIC, posts.into()).await.expect("pointers")
+    };
+
+    let mut pointers = vec![put(1, pointer(0)).await];
+    put(2, pointer(1)).await;
+    let copy = Draft::small_copy(&name, next.order(), FileHash([1; 32]), b"a picture");
+    put(1, copy).await;
+    let deleted = put(1, pointer(2)).await;
+    let targets = [(deleted.id(), SMALL_COPY_KIND)];
+    put(1, Draft::deletion(&name, &targets, next.order().at())).await;
+    assert_eq!(found().await, pointers);
+
+    for server in 0..POST_POINTERS_MAX as u8 {
+        pointers.push(put(1, pointer(10 + server)).await);
+    }
+    pointers.sort_by_key(SignedEvent::id);
+    assert_eq!(found().await, pointers[..POST_POINTERS_MAX]);
 }

@@ -8,9 +8,10 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 /// The beginnings of the log's targets that are told apart. The first one that fits counts.
-const TARGETS: [&str; 12] = [
+const TARGETS: [&str; 13] = [
     "kukuri_application",
     "kukuri_protocol",
+    "kukuri_infra_blossom",
     "kukuri_infra_db",
     "kukuri_infra_files",
     "kukuri_infra_iroh",

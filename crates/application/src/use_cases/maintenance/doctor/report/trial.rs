@@ -23,6 +23,7 @@ pub struct Trial {
     report: Report,
     steps: Vec<String>,
     mailbox_servers: Vec<String>,
+    file_servers: Vec<String>,
     /// The sections of the nodes.
     nodes: String,
 }
@@ -54,11 +55,13 @@ impl Trial {
     /// Records whether a Nostr relay worked as a mailbox. `public_host` is `None` for one that the user has configured,
     /// whose name must not be shown.
     pub fn record_mailbox_server(&mut self, public_host: Option<&str>, error: Option<&RelayError>) {
-        let host = public_host.unwrap_or("a configured one");
-        self.mailbox_servers.push(match error {
-            None => format!("ok    {host}"),
-            Some(error) => format!("fails {host}: {}", codes(error)),
-        });
+        self.mailbox_servers
+            .push(describe_server(public_host, error));
+    }
+
+    /// Does the same for a file server.
+    pub fn record_file_server(&mut self, public_host: Option<&str>, error: Option<&RelayError>) {
+        self.file_servers.push(describe_server(public_host, error));
     }
 
     /// Records what a running node says of itself and of its topic.
@@ -93,7 +96,18 @@ impl Trial {
         if !self.mailbox_servers.is_empty() {
             section(&mut text, "Mailbox servers", &self.mailbox_servers);
         }
+        if !self.file_servers.is_empty() {
+            section(&mut text, "File servers", &self.file_servers);
+        }
         text + &self.nodes
+    }
+}
+
+fn describe_server(public_host: Option<&str>, error: Option<&RelayError>) -> String {
+    let host = public_host.unwrap_or("a configured one");
+    match error {
+        None => format!("ok    {host}"),
+        Some(error) => format!("fails {host}: {}", codes(error)),
     }
 }
 
