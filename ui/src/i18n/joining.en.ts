@@ -20,11 +20,13 @@ export const joiningEn = {
       name === null
         ? "You can close this. The sender’s kukuri lets you in when it next runs."
         : `You can close this. ${name}’s kukuri lets you in when it next runs.`,
-    sending: "Keep kukuri running. Your request is still on its way.",
+    sending: "Keep kukuri running. The mailbox has not confirmed that it has your request.",
     forMaker: (name: string | null) =>
       `Keep kukuri running. You join as soon as ${inviter(name)} is online too.`,
     noLongerValid: (name: string | null) =>
       `This invite is no longer valid. Ask ${inviter(name)} for a new one.`,
+    expired: (name: string | null) =>
+      `The invite has expired, and you have not been let in. Ask ${inviter(name)} to open kukuri, or for a new invite.`,
     noServer: "No server of the mailbox works at the moment. kukuri keeps trying.",
     canWrite: "You can write now. Your messages are sent when you have been let in.",
     discards: "kukuri stops waiting, and deletes the messages that you wrote meanwhile.",
@@ -45,7 +47,7 @@ export const joiningEn = {
     sign: (names: readonly string[], topic: string) =>
       `${joined(names)} ${topic}. Keep kukuri running.`,
     outdated: (n: number) =>
-      `Your unused ${n === 1 ? "invite no longer works" : "invites no longer work"}, because somebody who was removed, or a thief, could have read ${n === 1 ? "it" : "them"}. Send a new one.`,
+      `Your unused ${n === 1 ? "invite no longer works" : "invites no longer work"}, because a removal, a theft or a restore ends ${n === 1 ? "it" : "them"}. Send a new one.`,
     shutOut: (names: readonly string[]) =>
       `${listed(names)} had just joined when the invites were revoked, and cannot take part. If that was not meant, send a new invite.`,
   },

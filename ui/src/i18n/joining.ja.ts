@@ -17,11 +17,13 @@ export const joiningJa: typeof joiningEn = {
   wait: {
     inMailbox: (name) =>
       `kukuri を閉じてもかまいません。${inviter(name)}が次に kukuri を起動すると、参加できます。`,
-    sending: "参加のリクエストを届けています。kukuri を起動したままにしてください。",
+    sending: "参加のリクエストがメールボックスに入っているか、まだ確認できていません。kukuri を起動したままにしてください。",
     forMaker: (name) =>
       `kukuri を起動したままにしてください。${inviter(name)}もオンラインになると、参加できます。`,
     noLongerValid: (name) =>
       `この招待はもう使えません。${inviter(name)}に新しい招待を頼んでください。`,
+    expired: (name) =>
+      `招待の期限が切れましたが、まだ参加できていません。${inviter(name)}に kukuri を起動してもらうか、新しい招待を頼んでください。`,
     noServer: "いまはメールボックスのサーバーを使えません。自動で再試行します。",
     canWrite: "メッセージは今から書けます。参加できたときに送信されます。",
     discards: "参加を待つのをやめ、待っている間に書いたメッセージを削除します。",
@@ -42,7 +44,7 @@ export const joiningJa: typeof joiningEn = {
     sign: (names, topic) =>
       `${listed(names)}が ${topic} に参加しました。起動したままにしてください。`,
     outdated: () =>
-      "外された人や盗んだ人が読んだおそれがあるため、未使用の招待は無効になりました。新しい招待を送ってください。",
+      "メンバーの除外、盗難、または復元があったため、未使用の招待は無効になりました。新しい招待を送ってください。",
     shutOut: (names) =>
       `${listed(names)}は、参加した直後に招待が取り消されたため、参加できていません。意図したことでなければ、新しい招待を送ってください。`,
   },

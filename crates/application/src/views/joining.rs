@@ -20,6 +20,9 @@ pub struct JoiningView {
     /// Whether the mailbox says that the invite has expired, is closed, or has somebody else's request. Any holder
     /// of the invite can cause that, so the device goes on waiting.
     pub is_no_longer_valid: bool,
+    /// Whether the invite's time is over. The device goes on waiting, because a request from before the end may still
+    /// be admitted.
+    pub has_expired: bool,
 }
 
 /// What has become of a topic's invites, as far as the user has to know.
@@ -30,7 +33,7 @@ pub struct InviteNewsView {
     pub admitted: Vec<AuthorView>,
     /// Whether the mailbox has all that they need. Until then the node must keep running.
     pub is_in_mailbox: bool,
-    /// The kept invites that a removal or a theft has ended. A new invite ends this notice, and so does
+    /// The kept invites that a removal, a theft or a restore has ended. A new invite ends this notice, and so does
     /// `topic.revoke` with one of these ids.
     pub outdated: Vec<EventId>,
     /// The people who had joined lately, and whom a revocation has shut out because it did not know of them. An admin

@@ -310,6 +310,33 @@ async fn a_request_from_before_the_end_counts_for_as_long_again(
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_guest_whose_inviter_stays_away_learns_that_the_invite_has_expired() {
+    let world = World::default();
+    let [mut aya] = world.family_using(&[ONE]).await;
+    let invite = visit(&world, &mut aya, invite).await;
+    let mut oma = guest(&world, &invite).await;
+    pass_days(6).await;
+    assert!(!visit(&world, &mut oma, joining).await.has_expired);
+    pass_days(2).await;
+    assert!(visit(&world, &mut oma, joining).await.has_expired);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_restored_inviter_is_told_to_send_a_new_invite() {
+    let world = World::default();
+    let [mut aya] = world.family_using(&[ONE]).await;
+    world.start(&mut aya).await;
+    let lost = invite(&aya).await;
+    let backup = world.back_up(&aya).await;
+    aya.stop().await;
+    let aya = world.restore(backup, WIPED).await;
+    settle().await;
+    assert_eq!(news(&aya).await.outdated, [lost.id]);
+    invite_with(&aya, true).await;
+    assert_eq!(news(&aya).await.outdated, []);
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_clock_that_is_a_year_ahead_for_one_run_closes_no_invite() {
     let world = World::default();
     let [mut aya] = world.family_using(&[ONE]).await;

@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{
-    AuthorId, DeviceId, Now, PeerId, SignedEvent, TopicName, VerifiedEvent,
+    AuthorId, DeviceId, Now, PeerId, SignedEvent, TopicName, UnixMs, VerifiedEvent,
     roster::{Act, InviteKey, InviteSecret, Log, MemberKey, Statement, Ticket},
     topic::GroupId,
     wire::GroupRefusal,
@@ -236,6 +236,11 @@ impl Entering {
     /// The key of the awaited invite.
     pub(super) fn invite_key(&self) -> Option<InviteKey> {
         Some(self.waiting()?.invite)
+    }
+
+    /// The end of the awaited invite; `None` if it has none.
+    pub(super) fn invite_end(&self) -> Option<UnixMs> {
+        super::end_of(self.waiting()?.ticket.as_ref()?.until)
     }
 
     /// The device that admits by the awaited invite, if that is kept.

@@ -125,6 +125,14 @@ impl KeptInvites {
         records.filter(|it| it.closed.is_none() && self.secrets.contains_key(&it.key))
     }
 
+    /// Whether the user has yet to learn that an invite has ended. After a restore it is open, but has no secret.
+    fn is_outdated(&self, record: &Record) -> bool {
+        match record.closed {
+            Some((why, _)) => why == Closed::Outdated,
+            None => !self.secrets.contains_key(&record.key),
+        }
+    }
+
     pub(super) fn count_open(&self) -> usize {
         self.list_open().count()
     }
@@ -190,7 +198,8 @@ impl Membership {
 
     /// Ends the notices about outdated invites, because the user has made a new one.
     pub(super) fn acknowledge_outdated(&mut self, now: Now) {
-        self.close_kept(Closed::Revoked, now, |it| it.closed.is_some());
+        let open = BTreeSet::from_iter(self.kept.list_open().map(|it| it.key));
+        self.close_kept(Closed::Revoked, now, |it| !open.contains(&it.key));
     }
 
     fn forget_kept_secret(&mut self, key: InviteKey) {

@@ -28,6 +28,12 @@ pub fn wait(topic: &TopicView) -> Option<String> {
             "この招待はもう使えません。{who}に新しい招待を頼んでください",
             who = who
         )
+    } else if joining.has_expired {
+        say!(
+            "the invite has expired, and you have not been let in; ask {who} to run kukuri, or for a new invite",
+            "招待の期限が切れましたが、まだ参加できていません。{who}に kukuri を起動してもらうか、新しい招待を頼んでください",
+            who = who
+        )
     } else if joining.is_in_mailbox {
         say!(
             "your request is in the mailbox, so you can stop kukuri. You are let in when {who} next runs kukuri",
@@ -36,8 +42,8 @@ pub fn wait(topic: &TopicView) -> Option<String> {
         )
     } else if topic.mailbox.as_deref().is_some_and(|it| it.is_on()) {
         say!(
-            "your request is not in the mailbox yet; keep kukuri running",
-            "参加のリクエストはまだメールボックスに入っていません。kukuri を動かしておいてください"
+            "the mailbox has not confirmed that it has your request; keep kukuri running",
+            "参加のリクエストがメールボックスに入っているか、まだ確認できていません。kukuri を動かしておいてください"
         )
     } else {
         say!(
@@ -85,8 +91,8 @@ fn describe_news(topic: &str, news: &InviteNewsView) -> Vec<String> {
     }
     if !news.outdated.is_empty() {
         lines.push(say!(
-            "your open invites have ended, because somebody who was removed or a thief could have read them. Send a new one: kukuri topic invite {topic}",
-            "外された人や盗んだ人が読んだおそれがあるため、未使用の招待は無効になりました。新しい招待を送ってください: kukuri topic invite {topic}",
+            "your unused invites no longer work, because a removal, a theft or a restore ends them. Send a new one: kukuri topic invite {topic}",
+            "メンバーの除外、盗難、または復元があったため、未使用の招待は無効になりました。新しい招待を送ってください: kukuri topic invite {topic}",
             topic = topic
         ));
     }

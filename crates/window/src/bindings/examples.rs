@@ -457,6 +457,7 @@ fn topic(state: Option<ConnectionState>) -> TopicView {
                 is_kept: true,
                 is_in_mailbox: true,
                 is_no_longer_valid: false,
+                has_expired: false,
             })
         }),
         invite_news: (!is_known).then(|| {

@@ -67,7 +67,7 @@ function Wait({ topic }: { topic: TopicView }) {
           </Details>
         )}
         <div className="empty-actions">
-          {isOver ? (
+          {isOver || joining?.has_expired === true ? (
             <Button look="main" onClick={() => setOverlay({ kind: "join", as: "invite" })}>
               {p.useAnother}
             </Button>
@@ -112,6 +112,7 @@ function sentenceOf(topic: TopicView, inviter: string | null, isOffline: boolean
   if (standing === "false_ticket") return p.false_ticket(inviter);
   if (standing !== undefined && standing !== "waiting" && standing !== "in") return p[standing];
   if (joining?.is_no_longer_valid === true) return wait.noLongerValid(inviter);
+  if (joining?.has_expired === true) return wait.expired(inviter);
   if (joining?.is_in_mailbox === true) return wait.inMailbox(inviter);
   if (isOffline) return p.waitsOffline;
   if (joining?.is_kept !== true) return p.waits(inviter);

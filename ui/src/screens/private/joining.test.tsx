@@ -97,7 +97,7 @@ it("lets a waiting guest close kukuri only when her request is in the mailbox", 
   const { mock } = await openFamily();
   const { ken } = familyOf(mock.world);
   const wait = (joining: Partial<TopicView["joining"]>, mailbox: MailboxView) => {
-    const usual = { is_kept: true, is_in_mailbox: false, is_no_longer_valid: false };
+    const usual = { is_kept: true, is_in_mailbox: false, is_no_longer_valid: false, has_expired: false };
     changeTopic(mock, FAMILY, {
       standing: "waiting",
       joining: { inviter: ken, words: "a b c d e", ...usual, ...joining },
@@ -108,8 +108,10 @@ it("lets a waiting guest close kukuri only when her request is in the mailbox", 
   expect(wait({}, PROPOSED)).toHaveTextContent(/^Keep kukuri running.*Ken. is online too/);
   within(main()).getByRole("button", { name: "Use it" });
   expect(wait({ is_kept: false }, ON)).toHaveTextContent(/^Keep kukuri running.*another member/);
-  expect(wait({}, ON)).toHaveTextContent(/^Keep kukuri running. Your request/);
+  expect(wait({}, ON)).toHaveTextContent(/^Keep kukuri running. The mailbox has not/);
   expect(wait({ is_in_mailbox: true }, ON)).toHaveTextContent(/^You can close this. .Ken/);
+  const late = { is_in_mailbox: true, has_expired: true };
+  expect(wait(late, ON)).toHaveTextContent(/^The invite has expired.*Ask .Ken. to open kukuri/);
   const refused = { is_in_mailbox: true, is_no_longer_valid: true };
   expect(wait(refused, ON)).toHaveTextContent(/^This invite is no longer valid/);
 });

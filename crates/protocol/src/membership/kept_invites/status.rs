@@ -30,7 +30,8 @@ pub struct InviteNews {
     pub admitted: Vec<(AuthorId, EventId)>,
     /// When this device last admitted somebody by a kept invite.
     pub admitted_at: Option<UnixMs>,
-    /// The kept invites that a removal or a theft has ended, each with the time until which that is worth telling.
+    /// The kept invites that a removal, a theft or a restore has ended, each with the time until which that is worth
+    /// telling.
     pub outdated: Vec<(InviteKey, UnixMs)>,
     /// The people whom a revocation has shut out, likewise.
     pub shut_out: Vec<(AuthorId, UnixMs)>,
@@ -38,6 +39,8 @@ pub struct InviteNews {
     pub awaited_inviter: Option<AuthorId>,
     /// The key of the invite by which it waits.
     pub awaited_key: Option<InviteKey>,
+    /// When that invite ends.
+    pub awaited_until: Option<UnixMs>,
     /// Whether the invite by which it waits is a kept one.
     pub is_awaited_kept: bool,
 }
@@ -92,6 +95,7 @@ impl Membership {
             admitted_at: self.last_admission_at(),
             awaited_inviter: self.entering.inviter().filter(|_| !self.is_in()),
             awaited_key: self.entering.invite_key(),
+            awaited_until: self.entering.invite_end(),
             is_awaited_kept: self.entering.maker().is_some(),
             ..InviteNews::default()
         };
@@ -100,7 +104,8 @@ impl Membership {
                 Some((Closed::Used { person, revoke }, _)) if self.outbox.is_unheard(revoke) => {
                     news.admitted.push((person, revoke));
                 }
-                Some((Closed::Outdated, at)) => {
+                _ if self.kept.is_outdated(record) => {
+                    let at = record.closed.map_or(record.made_at, |(_, at)| at);
                     let until = record.lapses_at().unwrap_or(a_while_after(at));
                     news.outdated.push((record.key, until));
                 }

@@ -23,6 +23,7 @@ impl Stored {
             _ => Status::default(),
         };
         let mut details = InviteDetails::default();
+        let now = self.now();
         if let Some((inviter, invite)) = news.awaited_inviter.zip(news.awaited_key) {
             details.joining = Some(Box::new(JoiningView {
                 inviter: self.get_author(inviter).await?,
@@ -30,9 +31,9 @@ impl Stored {
                 is_kept: news.is_awaited_kept,
                 is_in_mailbox: status.evidence.request == Some(RequestState::Deposited),
                 is_no_longer_valid: status.evidence.request == Some(RequestState::Refused),
+                has_expired: news.awaited_until.is_some_and(|end| end <= now),
             }));
         }
-        let now = self.now();
         let outdated = news.outdated.iter().filter(|(_, until)| now < *until);
         let mut view = InviteNewsView {
             outdated: outdated.map(|(key, _)| EventId(key.0)).collect(),
