@@ -20,6 +20,6 @@ mod list;
 mod rename;
 mod similar;
 mod status;
-mod sync;
+pub(crate) mod sync;
 mod unheard;
 pub(crate) mod views;

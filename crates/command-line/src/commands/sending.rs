@@ -83,18 +83,6 @@ pub fn with_deposit(mut answer: Value, delivery: Option<Delivery>) -> Value {
     answer
 }
 
-/// Whether this is the only device of a topic with a mailbox. Whoever joins later gets its events with the admission.
-/// A paused mailbox, or a shared secret, may mean that there are devices which it does not know.
-async fn is_alone_with_mailbox(client: &Client, topic: &TopicView) -> Result<bool, Failure> {
-    let has_mailbox = mailbox::in_use(topic).is_some_and(|it| it.pause.is_none());
-    let is_member = topic.standing == Some(Standing::In) && topic.talk.is_none();
-    if !has_mailbox || !is_member || topic.has_shared_secret {
-        return Ok(false);
-    }
-    let members = client.members(&topic.named()).await?.members;
-    Ok(members.iter().map(|it| it.devices.len()).sum::<usize>() == 1)
-}
-
 /// A topic in which something is about to be said.
 pub struct Sending<'a> {
     access: &'a Access,
@@ -134,7 +122,7 @@ impl<'a> Sending<'a> {
         let notes = (with == Some(client.author())).then(|| view.named());
         let has_receiver = match notes {
             Some(_) => client.own_devices().await?.devices.len() > 1,
-            None => !is_alone_with_mailbox(client, &view).await?,
+            None => !mailbox::is_only_device(client, &view).await?,
         };
         let wait = if access.own_node().is_some() && has_receiver {
             wait

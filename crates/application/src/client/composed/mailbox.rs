@@ -16,9 +16,11 @@ use std::{pin::pin, time::Duration};
 use kukuri_domain::{AuthorId, EventId, TopicRef, limits::PARCEL_EVENTS_BYTES_MAX};
 use tokio::time::{Instant, timeout};
 
+pub use crate::use_cases::topics::sync::AFTER_MAILBOX;
 use crate::{
+    Failure,
     client::Client,
-    views::{MailboxRelayState, MailboxView, Reach, TopicView},
+    views::{MailboxRelayState, MailboxView, Reach, Standing, TopicView},
 };
 
 /// How long a command waits for a mailbox. The node uploads nothing until it has read every relay, and it waits 15
@@ -104,6 +106,21 @@ impl Client {
 /// The topic's mailbox, if this device uses one.
 pub fn in_use(topic: &TopicView) -> Option<&MailboxView> {
     topic.mailbox.as_deref().filter(|mailbox| mailbox.is_on())
+}
+
+/// Whether this is the only device of a topic with a mailbox. Whoever joins later gets its events with the admission.
+/// A paused mailbox, or a shared secret, may mean that there are devices which it does not know.
+///
+/// # Errors
+/// If the members cannot be read.
+pub async fn is_only_device(client: &Client, topic: &TopicView) -> Result<bool, Failure> {
+    let has_mailbox = in_use(topic).is_some_and(|it| it.pause.is_none());
+    let is_member = topic.standing == Some(Standing::In) && topic.talk.is_none();
+    if !has_mailbox || !is_member || topic.has_shared_secret {
+        return Ok(false);
+    }
+    let members = client.members(&topic.named()).await?.members;
+    Ok(members.iter().map(|it| it.devices.len()).sum::<usize>() == 1)
 }
 
 /// Returns the mailbox of a joined or left topic, if it has a relay that this device uses, or from which this device is

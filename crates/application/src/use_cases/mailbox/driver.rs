@@ -210,6 +210,8 @@ impl Driver {
         if self.flushes.is_empty() {
             return;
         }
+        // A write that has just ended may have posted the messages that waited.
+        self.take_changes();
         self.drive(Input::Flush);
         let now = self.jobs.ports.clock.now();
         if self

@@ -21,27 +21,28 @@ use crate::{Failure, ports::RelayError};
 const PAUSE: Duration = Duration::from_secs(2);
 
 impl Mailboxes {
-    /// Returns why a relay is unfit, or `None` if it passes. After an outage or a rate limit, it tries once more.
+    /// Returns why a relay is unfit, or `None` if it passes. After an outage or a rate limit, it tries once more,
+    /// unless the user has already waited for a relay that is silent.
     pub(super) async fn try_relay(&self, url: &RelayUrl) -> Result<Option<RelayError>, Failure> {
         let first = self.run_trial(url, &self.seal_trial().await?).await.err();
-        if !first
-            .as_ref()
-            .is_some_and(|error| error.is_outage() || *error == RelayError::RateLimited)
-        {
+        let may_pass = |error: &RelayError| {
+            error.is_outage() && *error != RelayError::Silent || *error == RelayError::RateLimited
+        };
+        if !first.as_ref().is_some_and(may_pass) {
             return Ok(first);
         }
         sleep(PAUSE).await;
         Ok(self.run_trial(url, &self.seal_trial().await?).await.err())
     }
 
-    /// Makes two parcels of the largest size under a throw-away key. The second is dated later, to overwrite the first.
+    /// Makes a parcel of the largest size under a throw-away key, and a small one that overwrites it.
     async fn seal_trial(&self) -> Result<[SignedEvent; 2], Failure> {
         let unsealed =
             || Failure::unexpected(std::io::Error::other("the key could not seal a parcel"));
         let key = self.ports.device.tweaked(&Tweak(rand::random()));
         let key = key.ok_or_else(unsealed)?;
         let now = self.ports.clock.now().unix;
-        let seal = async |created_at: u64| {
+        let seal = async |created_at: u64, bytes: usize, readers: usize| {
             let parcel = UnsealedParcel {
                 label: ParcelLabel {
                     number: 1,
@@ -49,23 +50,21 @@ impl Mailboxes {
                     expires_at: UnixMs(now.0 + PARCEL_LIFE_MS),
                 },
                 contents: Contents {
-                    // The dummy receipts and the repeated reader only bring the parcel to its largest size.
-                    receipts: vec![
-                        EventId([0; 32]);
-                        PARCEL_EVENTS_BYTES_MAX / size_of::<EventId>()
-                    ],
+                    // The dummy receipts and the repeated reader only bring the parcel to its size.
+                    receipts: vec![EventId([0; 32]); bytes / size_of::<EventId>()],
                     ..Contents::default()
                 },
-                readers: vec![key.author(); MAILBOX_DEVICES_MAX],
+                readers: vec![key.author(); readers],
                 invite: None,
             };
             seal_parcel(key.as_ref(), &parcel)
                 .await
                 .ok_or_else(unsealed)
         };
+        let earlier = now.secs().saturating_sub(1);
         Ok([
-            seal(now.secs().saturating_sub(1)).await?,
-            seal(now.secs()).await?,
+            seal(earlier, PARCEL_EVENTS_BYTES_MAX, MAILBOX_DEVICES_MAX).await?,
+            seal(now.secs(), 0, 1).await?,
         ])
     }
 

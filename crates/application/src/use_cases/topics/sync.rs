@@ -42,8 +42,8 @@ use crate::{
 const PAUSE: Duration = Duration::from_millis(50);
 const PAUSE_MAX: Duration = Duration::from_secs(1);
 
-/// How long to wait for a member once all mailboxes have been read.
-const AFTER_MAILBOX: Duration = Duration::from_secs(2);
+/// How long to look for a member if the mailbox has done its part. One who is online answers within that.
+pub const AFTER_MAILBOX: Duration = Duration::from_secs(2);
 
 /// Two sets are searched for their differences only if one has at most this many events more than the other.
 const SMALL_GAP: u64 = 128;
@@ -54,6 +54,8 @@ struct Plan<'a> {
     /// The files, if it waits for them too.
     files: Option<&'a Files>,
     end: Instant,
+    /// Until when the mailboxes may take afterwards.
+    flush_end: Instant,
     /// Whether a topic may take longer than `end` while its exchange makes progress.
     extends: bool,
 }
@@ -79,22 +81,25 @@ impl Running {
         if let Some(mailboxes) = &self.stored.mailboxes {
             mailboxes.try_again().await;
         }
+        let end = deadline(timeout_ms);
         let plan = Plan {
             files: self.files.as_deref().filter(|_| !without_files),
-            end: deadline(timeout_ms),
+            end,
+            flush_end: end,
             extends,
         };
         self.sync_by(topic, plan).await
     }
 
     /// Like `sync_topics`, but exchanges with the mailboxes and their file servers first. If all mailboxes could be read,
-    /// it waits only briefly for a member.
+    /// it waits only briefly for a member, and the time at the mailboxes counts unless one is connected.
     pub(crate) async fn sync_mailboxes(
         &self,
         topic: Option<&TopicRef>,
         timeout_ms: u64,
     ) -> Result<Vec<SyncView>, Failure> {
         let mut end = deadline(timeout_ms);
+        let mut looking_since = Instant::now();
         let id = match topic {
             Some(topic) => Some(self.resolve_handle(topic).await?.keys().id),
             None => None,
@@ -114,12 +119,16 @@ impl Running {
             are_read &= id.is_some_and(|id| id != joined.id)
                 || self.stored.load_mailbox(joined.id).await?.is_read();
         }
-        if are_read {
-            end = end.min(Instant::now() + AFTER_MAILBOX);
+        for topic in self.engine.all_topics().await {
+            if topic.peers().await.is_ok_and(|it| !it.is_empty()) {
+                looking_since = Instant::now();
+            }
         }
+        let brief = end.min(looking_since + AFTER_MAILBOX);
         let plan = Plan {
             files: self.files.as_deref(),
-            end,
+            end: if are_read { brief } else { end },
+            flush_end: end,
             extends: false,
         };
         self.sync_by(topic, plan).await
@@ -137,7 +146,8 @@ impl Running {
             ],
             None => self.sync_all_topics(plan).await?,
         };
-        self.add_flushed_mailboxes(&mut views, plan.end).await?;
+        self.add_flushed_mailboxes(&mut views, plan.flush_end)
+            .await?;
         let synced = views.iter().filter(|view| view.complete);
         self.record_syncs(synced.map(|view| view.topic_id).collect())
             .await;

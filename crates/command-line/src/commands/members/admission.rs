@@ -9,7 +9,7 @@ use kukuri_application::{
 use kukuri_domain::{TopicRef, words};
 use kukuri_node::{
     Client, Code, Failure,
-    client::mailbox::{self, FLUSH_WITHIN},
+    client::mailbox::{self, AFTER_MAILBOX, FLUSH_WITHIN},
 };
 use kukuri_terminal::{console::Console, render};
 use tokio::time::{Instant, timeout_at};
@@ -18,9 +18,6 @@ use crate::commands::waiting;
 
 /// How long the command waits for a member without `--wait`.
 const WAIT: Duration = Duration::from_secs(60);
-
-/// How long it waits for a member once the mailbox has done its part. An inviter who is online answers within that.
-const AFTER_MAILBOX: Duration = Duration::from_secs(2);
 
 /// The time between two looks at what no event tells: whether a member holds the same.
 const LOOK_EVERY: Duration = Duration::from_millis(200);
