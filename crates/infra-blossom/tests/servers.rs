@@ -150,6 +150,7 @@ fn check_token(headers: &HeaderMap, verb: &str, hash: &str) -> Option<AuthorId> 
     is_valid.then(|| event.author())
 }
 
+#[expect(deprecated, reason = "a test needs no post-quantum key exchange")]
 fn config(allowed: &[&StandIn]) -> BlossomConfig {
     let tls = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
         .with_safe_default_protocol_versions()

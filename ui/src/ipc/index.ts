@@ -180,9 +180,9 @@ export const rotateTopicSecret = (topic: TopicId) =>
   call("rotate_topic_secret", { topic: ref(topic) });
 export const mailbox = (topic: TopicId) => call("mailbox.show", { topic: ref(topic) });
 export const suggestedRelays = () => call("mailbox.suggested", {});
-/** The file servers that a yes to this relay also accepts. An empty text stands for the suggested relays. */
-export const fileServersFor = (relay: string) =>
-  call("mailbox.file_servers", { relays: relay === "" ? [] : [relay] });
+/** The file servers that a yes to these relays also accepts, or without any to the suggested ones. */
+export const fileServersFor = (...relays: string[]) =>
+  call("mailbox.file_servers", { relays: relays.filter((url) => url !== "") });
 export const answerFileServers = (accept: boolean) => call("mailbox.answer_files", { accept });
 /** Without relays it tries the suggested ones. */
 export const addRelays = (topic: TopicId, relays: string[]) =>

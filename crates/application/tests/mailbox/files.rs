@@ -521,6 +521,52 @@ async fn an_older_mailbox_contacts_no_server_before_the_yes_and_a_no_holds() {
     assert_eq!(town.count_parts([A]), [0]);
 }
 
+#[rstest]
+#[tokio::test(start_paused = true)]
+async fn only_a_full_device_inherits_the_answer(
+    #[values(true, false)] is_full: bool,
+    #[values(true, false)] is_yes: bool,
+) {
+    let town = Town::default();
+    let [mut ann, _ben] = town.family(&[A]).await;
+    town.world.start(&mut ann).await;
+    let answered = ann.client().answer_file_servers(is_yes).await;
+    answered.expect("answered");
+    let mut laptop = town.world.pair_as(&ann, is_full).await;
+    laptop.stop().await;
+    town.configure(&mut laptop, &[A]);
+    let mailbox = town.world.sit(&mut laptop, Person::mailbox).await;
+    let answer = mailbox.files.expect("it has servers").is_accepted;
+    assert_eq!(answer, is_full.then_some(is_yes));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_newcomer_who_meets_nobody_sends_and_gets_files() {
+    let town = Town::default();
+    let [mut ann] = town.family(&[A]).await;
+    let mut oma = town.world.new_person();
+    town.configure(&mut oma, &[A]);
+    let early = town.start_and_post(&mut ann, &bytes(1, KIB)).await;
+    let invite = ann.client().invite(home(), true, None).await;
+    let ticket = invite.expect("invited").ticket;
+    settle().await;
+    ann.stop().await;
+    let accept = async |oma: &Person| {
+        oma.client().accept(&ticket).await.expect("accepted");
+        let answered = oma.client().answer_mailbox(home(), true, Vec::new());
+        answered.await.expect("the invite names relays");
+        settle().await;
+    };
+    town.world.sit(&mut oma, accept).await;
+    town.visit(&mut ann).await;
+    let answer = town.start_and_post(&mut oma, &bytes(2, KIB)).await;
+    pass_minutes(2).await;
+    oma.stop().await;
+    town.visit(&mut ann).await;
+    town.visit(&mut oma).await;
+    assert!(has_files(&ann, &answer) && has_files(&oma, &early));
+}
+
 #[tokio::test(start_paused = true)]
 async fn a_yes_to_a_mailbox_at_home_is_none_to_the_public_servers() {
     let town = Town::default();

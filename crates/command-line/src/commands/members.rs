@@ -4,6 +4,8 @@
 
 mod admission;
 mod first_mailbox;
+
+pub(super) use first_mailbox::name_file_servers;
 pub(super) mod invites;
 pub(super) mod moves;
 pub(super) mod new_keys;
@@ -193,6 +195,7 @@ pub(super) async fn accept(
             (options.mailbox.no_mailbox && !was_in).then_some(false)
         } else {
             let servers = render::mailbox::consent(relays);
+            let servers = first_mailbox::name_file_servers(client, servers, relays).await?;
             first_mailbox::choose(console, &options.mailbox, !options.yes, &servers).await?
         };
         let topic = client.accept_as(&text, local_name).await?;

@@ -2,8 +2,10 @@
 import { Eye, FlaskConical, Lock, Mailbox, Users } from "lucide-react";
 import { Fact } from "../../components/Fact";
 import { Told } from "../../components/Told";
+import { useRead } from "../../components/useRead";
 import { hostOf } from "../../domain/mailbox";
 import { useText } from "../../i18n";
+import * as ipc from "../../ipc";
 import type { FileServersView, MailboxProposal } from "../../ipc/bindings";
 import { useOwn } from "../../stores/app/app";
 import { FileServersNamed } from "./FileServers";
@@ -42,10 +44,12 @@ export function Hosts({ urls }: { urls: readonly string[] }) {
 
 /** In a question that has said what a mailbox does: the servers that a yes accepts, and who sees what. */
 export function WhoSees({ urls }: { urls: readonly string[] }) {
+  const { value: fileServers } = useRead(ipc.fileServersFor, [...urls]);
   return (
     <>
       <Hosts urls={urls} />
       <Facts isBrief />
+      <FileServersNamed urls={fileServers} />
     </>
   );
 }

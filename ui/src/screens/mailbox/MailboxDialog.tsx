@@ -30,8 +30,8 @@ export function MailboxDialog({ topic, onClose }: { topic: TopicView; onClose: (
   const isTalk = topic.talk !== undefined;
   const { value: mailbox, error: unread, reload } = useRead(ipc.mailbox, [id], { everyMs: ASK_MS });
   const { value: relays, error: unsuggested } = useRead(ipc.suggestedRelays, []);
-  const { value: fileServers, error: unnamed } = useRead(ipc.fileServersFor, [""]);
-  // A yes covers the file servers, so nothing is offered until they are known. An older node has none.
+  const { value: fileServers, error: unnamed } = useRead(ipc.fileServersFor, []);
+  // A yes covers the file servers, so nothing is offered until they are known.
   const suggested = fileServers === null && unnamed === null ? null : relays;
   const { isBusy, error, ask } = useAsking();
   const [isTrying, setTrying] = useState(false);

@@ -13,11 +13,7 @@ use kukuri_protocol::membership::{Command, Done, Refused};
 use serde::{Deserialize, Serialize};
 
 use super::{Devices, PrivateTopic, entries::Entries, json, places::try_command, write};
-use crate::{
-    Failure,
-    engine::EntryWrite,
-    use_cases::mailbox::record::{CHOICES, Choices, SharedAnswers},
-};
+use crate::{Failure, engine::EntryWrite, use_cases::mailbox::record::SharedAnswers};
 
 /// Key prefix of a sealed member key. Its public key follows.
 pub(super) const MEMBER: &str = "member/";
@@ -82,12 +78,8 @@ impl Devices {
     ) -> Result<EntryWrite, Failure> {
         let key = common_key(shared).await?;
         let reader = AuthorId(device.0);
-        let choices = self.ports.book.record(CHOICES).await?.unwrap_or_default();
-        let answers = self
-            .ports
-            .device
-            .seal(&json(&choices.list_answers())?, reader)
-            .await;
+        let answers = SharedAnswers::read(self.ports.book.as_ref()).await?;
+        let answers = self.ports.device.seal(&json(&answers)?, reader).await;
         let entry = SealedKey {
             mailboxes: Some(answers.map_err(Failure::unexpected)?),
             ..self.seal(shared, &key, reader).await?
@@ -100,10 +92,8 @@ impl Devices {
         if let Some(sealed) = &key.mailboxes
             && let Some(text) = self.ports.device.open(sealed, key.by).await
             && let Ok(answers) = serde_json::from_str::<SharedAnswers>(&text)
-            && !answers.is_empty()
         {
-            let keep = |choices: &mut Choices| choices.keep_answers(&answers);
-            self.ports.book.update_record(CHOICES, keep).await?;
+            answers.keep(self.ports.book.as_ref()).await?;
         }
         Ok(())
     }

@@ -4,10 +4,7 @@
 
 use kukuri_application::views::TopicView;
 use kukuri_domain::mailbox::RelayUrl;
-use kukuri_node::{
-    Client, Failure,
-    client::mailbox::{self, FLUSH_WITHIN},
-};
+use kukuri_node::{Client, Failure};
 use kukuri_terminal::{
     asking::{ask_with_yes, has_terminal},
     console::{Console, aside},
@@ -57,7 +54,8 @@ pub async fn after_creating(
     let suggested = client.suggested_relays().await?;
     let may_ask = may_ask && !suggested.is_empty();
     let topic = topic.named();
-    match choose(console, choice, may_ask, &lines::suggestion(&suggested)).await? {
+    let servers = name_file_servers(client, lines::suggestion(&suggested), &suggested).await?;
+    match choose(console, choice, may_ask, &servers).await? {
         None => return Ok(()),
         Some(false) => {
             return client
@@ -73,8 +71,6 @@ pub async fn after_creating(
             for relay in &added.unfit {
                 console.remark(&lines::unfit(relay));
             }
-            let flushing = mailbox::flush(client, &topic, FLUSH_WITHIN);
-            waiting::announced(console, waiting::for_servers(), flushing).await;
             Ok(())
         }
         Err(failure) => {
@@ -103,4 +99,15 @@ pub async fn after_accepting(
             .map(drop),
         _ => Ok(()),
     }
+}
+
+/// Appends to a question about these relays the file servers that its yes covers too.
+pub async fn name_file_servers(
+    client: &Client,
+    question: String,
+    relays: &[RelayUrl],
+) -> Result<String, Failure> {
+    let relays = Vec::from_iter(relays.iter().map(RelayUrl::to_string));
+    let servers = client.suggested_file_servers(relays).await?;
+    Ok(lines::with_file_servers(question, &servers))
 }

@@ -27,7 +27,7 @@ use serde_json::{Value, json};
 
 use crate::{
     args::{MailboxArgs, ProfileArgs},
-    commands::{waiting, with_client, with_node},
+    commands::{members::name_file_servers, waiting, with_client, with_node},
 };
 
 /// Runs the command.
@@ -106,7 +106,7 @@ impl<'a> Target<'a> {
     async fn add(&self, typed: &[RelayUrl], is_agreed: bool) -> Result<(), Failure> {
         let is_new = |url: &RelayUrl| !self.before.is_on() || !has_relay(&self.before, url);
         if typed.iter().any(is_new) {
-            let consent = self.name_file_servers(lines::consent(typed), typed).await?;
+            let consent = name_file_servers(self.client, lines::consent(typed), typed).await?;
             self.console.remark(&consent);
         } else if !self.before.is_on() {
             self.confirm_suggested(is_agreed).await?;
@@ -175,7 +175,7 @@ impl<'a> Target<'a> {
             return Ok(());
         }
         let suggestion = lines::suggestion(&suggested);
-        let suggestion = self.name_file_servers(suggestion, &suggested).await?;
+        let suggestion = name_file_servers(self.client, suggestion, &suggested).await?;
         if is_agreed || !has_terminal() {
             self.console.remark(&suggestion);
             return Ok(());
@@ -267,16 +267,6 @@ impl<'a> Target<'a> {
         self.show(json!({}), None).await
     }
 
-    /// Appends to a question about these relays the file servers that its yes covers too.
-    async fn name_file_servers(
-        &self,
-        question: String,
-        relays: &[RelayUrl],
-    ) -> Result<String, Failure> {
-        let servers = self.client.suggested_file_servers(to_texts(relays)).await?;
-        Ok(lines::with_file_servers(question, &servers))
-    }
-
     /// The relays that an answer is about. Never empty: the node would then take whatever is proposed by then.
     async fn list_proposed(&self) -> Result<Vec<RelayUrl>, Failure> {
         let before = &self.before;
@@ -298,11 +288,11 @@ impl<'a> Target<'a> {
     /// Names the proposed relays, and asks on a terminal whether to use them.
     async fn confirm_proposed(&self, relays: &[RelayUrl], is_agreed: bool) -> Result<(), Failure> {
         if is_agreed || self.console.is_json || !has_terminal() {
-            let consent = self.name_file_servers(lines::consent(relays), relays);
+            let consent = name_file_servers(self.client, lines::consent(relays), relays);
             self.console.remark(&consent.await?);
             return Ok(());
         }
-        let servers = self.name_file_servers(lines::proposed_servers(relays), relays);
+        let servers = name_file_servers(self.client, lines::proposed_servers(relays), relays);
         self.confirm_servers(&servers.await?, false).await
     }
 

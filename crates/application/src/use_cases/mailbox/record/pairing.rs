@@ -8,13 +8,44 @@ use std::collections::{BTreeMap, BTreeSet};
 use kukuri_domain::{TopicId, mailbox::RelayUrl, topic::GroupId};
 use serde::{Deserialize, Serialize};
 
-use super::{Choices, TopicChoice};
+use super::{CHOICES, Choices, TopicChoice, file_servers};
+use crate::ports::{StoreError, TopicBook};
 
 /// The most topics whose answers are passed on, so that they fit into one entry. In the others, the new device asks.
 const TOPICS_MAX: usize = 400;
 
+/// What a new full device is told.
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) struct SharedAnswers {
+    topics: TopicAnswers,
+    /// The answer about file servers, if the user has given one.
+    files: Option<bool>,
+}
+
 /// The answers for some topics. Most topics have the same ones.
-pub(crate) type SharedAnswers = Vec<(Answers, Vec<TopicId>)>;
+type TopicAnswers = Vec<(Answers, Vec<TopicId>)>;
+
+impl SharedAnswers {
+    pub(crate) async fn read(book: &dyn TopicBook) -> Result<Self, StoreError> {
+        let choices = book.record(CHOICES).await?.unwrap_or_default();
+        Ok(Self {
+            topics: choices.list_answers(),
+            files: file_servers::read_answer(book).await?,
+        })
+    }
+
+    /// Stores them. They replace no answer that the user has given on this device.
+    pub(crate) async fn keep(&self, book: &dyn TopicBook) -> Result<(), StoreError> {
+        if let Some(is_yes) = self.files {
+            file_servers::record_first_answer(book, is_yes).await?;
+        }
+        if self.topics.is_empty() {
+            return Ok(());
+        }
+        let keep = |choices: &mut Choices| choices.keep_answers(&self.topics);
+        book.update_record(CHOICES, keep).await
+    }
+}
 
 /// What the user has said about the relays of one topic.
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -37,7 +68,7 @@ impl TopicChoice {
 
 impl Choices {
     /// Lists the user's answers, for a new device.
-    pub(crate) fn list_answers(&self) -> SharedAnswers {
+    fn list_answers(&self) -> TopicAnswers {
         let own = self.all().filter_map(|it| Some((it.id(), it.answers()?)));
         let mut topics = BTreeMap::<Answers, Vec<TopicId>>::new();
         for (topic, answers) in own.chain(self.paired.clone()).take(TOPICS_MAX) {
@@ -47,7 +78,7 @@ impl Choices {
     }
 
     /// Keeps the answers that came with a pairing, until this device has joined their topics.
-    pub(crate) fn keep_answers(&mut self, all: &SharedAnswers) {
+    fn keep_answers(&mut self, all: &TopicAnswers) {
         for (answers, topics) in all {
             let topics = topics.iter().map(|topic| (*topic, answers.clone()));
             self.paired.extend(topics);
