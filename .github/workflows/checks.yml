@@ -34,7 +34,7 @@ jobs:
       - if: runner.os == 'Linux'
         run: |
           sudo apt-get update
-          sudo apt-get install -y --no-install-recommends build-essential faketime jq python3 pkg-config libwebkit2gtk-4.1-dev
+          sudo apt-get install -y --no-install-recommends age build-essential faketime jq nginx-light python3 pkg-config libwebkit2gtk-4.1-dev
       - if: runner.os != 'Linux'
         uses: actions/setup-python@v5
         with:

@@ -9,7 +9,7 @@ use anyhow::Context as _;
 use serde_json::Value;
 
 use crate::prerequisite::{
-    C_COMPILER, CADDY, CHROMIUM, CJK_FONTS, CLIPPY, DBUS, FAKETIME, GNOME_KEYRING, IPROUTE2,
+    AGE, C_COMPILER, CADDY, CHROMIUM, CJK_FONTS, CLIPPY, DBUS, FAKETIME, GNOME_KEYRING, IPROUTE2,
     IPTABLES, JQ, LIBTORRENT, NETNS, NEXTEST, NGINX, NODE, NOSTR_RELAYS, OPENSSL, PIP, PYTHON,
     Prerequisite, RUSTFMT, STRACE, TINYPROXY, WEBDRIVER, WEBKITGTK, XDOTOOL, XVFB,
 };
@@ -50,6 +50,7 @@ const USEFUL: &[Prerequisite] = &[
     CJK_FONTS,
     CADDY,
     NGINX,
+    AGE,
 ];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -11,7 +11,7 @@ use clap::builder::PossibleValuesParser;
 use crate::built::{self, Packages};
 use crate::bundle::Platform;
 use crate::prerequisite::{
-    ARM_COMPILER, ARM_STD, BINFMT, C_COMPILER, CADDY, CARGO_DENY, CHROMIUM, CJK_FONTS, CLANG,
+    AGE, ARM_COMPILER, ARM_STD, BINFMT, C_COMPILER, CADDY, CARGO_DENY, CHROMIUM, CJK_FONTS, CLANG,
     CLIPPY, COMPOSE, CXX_COMPILER, DBUS, DEBOOTSTRAP, DOCKER, DPKG_DEV, FAKETIME, FFMPEG, FIREFOX,
     GNOME_KEYRING, IPROUTE2, IPTABLES, IROH_RELAY, JQ, LIBTORRENT, MINGW, NETNS, NGINX, NODE,
     NOSTR_RELAYS, NSIS, OPENSSL, PIP, POWERSHELL, PROMETHEUS, PYTHON, Prerequisite, QEMU, RPM,
@@ -173,7 +173,7 @@ pub const GROUPS: &[Group] = &[
     Group {
         name: "slow",
         about: "the tests that start the program, simulate many members, or take long",
-        needs: &[C_COMPILER, JQ, PYTHON, FAKETIME],
+        needs: &[C_COMPILER, JQ, PYTHON, FAKETIME, NGINX, AGE],
         stage: Stage::System,
         check: Check::Counted("slow"),
     },

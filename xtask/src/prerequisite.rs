@@ -202,7 +202,14 @@ pub const CADDY: Prerequisite = Prerequisite {
     },
 };
 
-/// nginx, the other one. Its folder is not in every user's `PATH`.
+/// `age`, with which the guide for fleets encrypts a secret.
+pub const AGE: Prerequisite = Prerequisite {
+    name: "age",
+    check: |workspace| is_there(workspace, "age", &["--version"]),
+    install: Install::Apt(&["age"]),
+};
+
+/// nginx, the other proxy, which a fleet's mirror also reloads. Its folder is not in every user's `PATH`.
 pub const NGINX: Prerequisite = Prerequisite {
     name: "nginx",
     check: |workspace| is_there(workspace, "/usr/sbin/nginx", &["-v"]),

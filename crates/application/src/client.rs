@@ -35,13 +35,16 @@ use tracing::{Instrument as _, error_span};
 pub use self::{
     composed::{
         alerts::Alerts,
+        all_posts::{AllCursors, AllPosts, FeedPosition, InAnyTopic},
         entry_changes::{EntryChanges, EntryPosition, EntryWatch, Watched},
         import::{Import, parse_time},
         mailbox,
+        mirror::{Attempt, FolderArchive, Mirror, MirrorPlan, MirrorSite},
         owner_key_files::{OwnerAct, OwnerKeyFile},
         pending_deletions::PendingDeletions,
         post_feed::{Followed, PostFeed},
         receipts::{Receipts, Sent},
+        reverting::Earlier,
         syncing,
         trust::{Trust, Trusted},
     },

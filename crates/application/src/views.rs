@@ -32,6 +32,7 @@ mod json;
 mod machines;
 mod mailbox;
 mod members;
+mod mirrors;
 mod moves;
 mod new_keys;
 mod operations;
@@ -39,6 +40,7 @@ mod people;
 mod preferences;
 mod presence;
 mod process;
+mod scripts;
 mod timer;
 pub(crate) mod topic_parts;
 mod topics;
@@ -110,6 +112,7 @@ pub use members::{
     MemberView, MemberWarning, MembersView, OwnedTopicView, RecreatedTopic, RemovalView, Role,
     TicketPreview, TicketView,
 };
+pub use mirrors::{MirrorReport, MirrorState, MirrorView, MirrorsView};
 pub use moves::{MoveOfferView, MoveState, ReplacedView, ReplacesView, UnconfirmedMessage};
 pub use new_keys::{JoinedView, KeyRequestView, RemadeView, Replacement};
 pub use operations::{
@@ -119,6 +122,7 @@ pub use people::{ContactView, NameMark, PersonView};
 pub use preferences::{Changed, DraftView, NotificationView, NotifyLevel, TopicPreferences};
 pub use presence::{PersonPresence, PresenceView, ReadView, TypingView};
 pub use process::ProcessView;
+pub use scripts::ScriptEvent;
 pub use timer::TimerView;
 pub use topics::{
     LeavePreview, LeftTopicView, LimitsView, LinkPreview, NamedTopic, SharedTextView, SyncView,

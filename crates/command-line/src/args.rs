@@ -187,27 +187,31 @@ pub enum Command {
     ))]
     #[command(after_help = READ_EXAMPLES)]
     Read {
-        #[arg(help = shared::topic())]
-        topic: String,
+        #[arg(help = pick(
+            "The topic; with --follow, leave it out for all topics and direct messages, also later ones",
+            "トピック。--follow では省略でき、あとから加わるものも含めて、すべてのトピックとダイレクトメッセージが対象になる",
+        ))]
+        #[arg(required_unless_present = "follow")]
+        topic: Option<String>,
         #[arg(help = pick(
             "How many of the newest messages to print: by default 50, with --cursor or --exec 0",
             "新しいものから何件表示するか。既定は 50、--cursor か --exec があれば 0",
         ))]
-        #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(0..=1000))]
+        #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(0..=1000), requires = "topic")]
         limit: Option<u32>,
         #[arg(help = pick(
             "Only messages before this one (its id or the first 8 digits, note1..., nevent1...) or \
              this time (RFC 3339)",
             "このメッセージ（ID かその先頭 8 桁、note1...、nevent1...）か時刻（RFC 3339）より前のメッセージだけ",
         ))]
-        #[arg(long, value_name = "ID|TIME")]
+        #[arg(long, value_name = "ID|TIME", requires = "topic")]
         before: Option<String>,
         #[arg(help = pick(
             "Only messages of this author: a name that only one author has, at least 8 digits of the \
              key, npub1... or 'you'",
             "この人のメッセージだけ。一人だけの名前、鍵の先頭 8 桁以上、npub1...、自分なら 'you'",
         ))]
-        #[arg(long, value_name = "AUTHOR")]
+        #[arg(long, value_name = "AUTHOR", requires = "topic")]
         author: Option<String>,
         #[arg(help = pick(
             "Keep running, and print new messages as they arrive",
@@ -1051,6 +1055,7 @@ mod help;
 mod identity;
 mod mailbox;
 mod messages;
+mod mirrors;
 mod quotes;
 mod shared;
 mod shared_texts;
@@ -1082,6 +1087,7 @@ pub use help::{help_text, in_users_language, wrong_usage_failure, wrong_usage_te
 pub use identity::{ExportArgs, IdentityArgs, IdentityCommand, ImportArgs, NameArgs};
 pub use mailbox::{MailboxArgs, MailboxChoice};
 pub use messages::{ForwardArgs, NoteArgs, PinArgs};
+pub use mirrors::MirrorArgs;
 pub use quotes::QuoteArgs;
 pub use shared_texts::SharedTextArgs;
 pub use shell::{ShellCommand, ShellLine};

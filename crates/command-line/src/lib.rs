@@ -201,6 +201,14 @@ async fn dispatch(mut cli: Cli, demo: fn(Demo) -> Pending<'static>) -> Result<()
             all,
             circle,
         } => {
+            let scope = if all || (args.json && !circle && following.exec.is_none()) {
+                Scope::Plain
+            } else {
+                Scope::Circle
+            };
+            let Some(topic) = topic else {
+                return reading::follow_all(args, &following, scope).await;
+            };
             let options = ReadOptions {
                 topic: &topic,
                 limit,
@@ -209,11 +217,7 @@ async fn dispatch(mut cli: Cli, demo: fn(Demo) -> Pending<'static>) -> Result<()
                 follow,
                 following: &following,
                 keep_unread,
-                scope: if all || (args.json && !circle && following.exec.is_none()) {
-                    Scope::Plain
-                } else {
-                    Scope::Circle
-                },
+                scope,
             };
             reading::read(args, options).await
         }

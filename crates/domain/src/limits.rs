@@ -266,6 +266,12 @@ pub const ASKED_PER_DAY_MAX: usize = 10;
 /// Greatest size of a file, in bytes (4 GiB).
 pub const FILE_BYTES_MAX: u64 = 4 << 30;
 
+/// Greatest size of the archive of a mirrored folder, in bytes (1 GiB).
+pub const FOLDER_BYTES_MAX: u64 = 1 << 30;
+
+/// The most files and folders in a mirrored folder.
+pub const FOLDER_FILES_MAX: usize = 100_000;
+
 /// Size of each piece of a file but the last, in bytes: a subtree of BLAKE3.
 pub const PIECE_BYTES: usize = 256 * 1024;
 

@@ -19,6 +19,14 @@ pub use locale::preferred_language;
 pub use process::process;
 pub use signals::{StopSignal, StopSignals};
 
+/// Tells systemd, if that has started this process, that the units which wait for it may start.
+pub fn tell_ready() {
+    #[cfg(unix)]
+    if let Err(error) = sd_notify::notify(&[sd_notify::NotifyState::Ready]) {
+        tracing::warn!(%error, "failed to tell systemd that this process is ready");
+    }
+}
+
 /// The machine's clocks.
 #[derive(Debug, Clone, Copy)]
 pub struct SystemClock {

@@ -107,6 +107,22 @@ impl Console {
         }
     }
 
+    /// Prints a remark that is only for somebody at a terminal: advice, or what the command waits for. A script would
+    /// log it at each run, and cron would mail it.
+    pub fn advise(&self, text: &str) {
+        if self.is_terminal {
+            self.remark(text);
+        }
+    }
+
+    /// Appends a line of advice to an answer, if somebody reads that on a terminal.
+    pub fn with_advice(&self, answer: String, advice: &str) -> String {
+        if self.is_terminal {
+            return format!("{answer}\n{advice}");
+        }
+        answer
+    }
+
     /// Prints a warning on standard error, as JSON if the output is JSON.
     pub fn warn(&self, text: &str) {
         aside(&if self.is_json {

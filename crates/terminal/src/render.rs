@@ -23,6 +23,7 @@ mod limits;
 mod lost;
 pub mod mailbox;
 mod members;
+pub mod mirrors;
 mod moves;
 mod muting;
 pub mod names;
@@ -70,7 +71,7 @@ pub use devices::{
     after_theft, browsers_after_theft, checklist_warning, device_added, device_name,
     device_removed, dispute, locked_out, own_devices, paired, still_in,
 };
-pub use entries::{bytes_of, entries_counted, entry_written, imported};
+pub use entries::{entries_counted, entry_written, imported};
 pub(crate) use figures::{duration, milliseconds};
 pub use figures::{grouped, seconds};
 pub(crate) use files::with_doubt;
@@ -91,15 +92,16 @@ pub use moves::{
 pub use new_keys::{key_request, recreated};
 pub use people::person;
 pub use private::{
-    created, member_changed, return_waits, ticket, ticket_intro, unanswered, unknown_to, unreviewed,
+    created, how_to_invite, member_changed, return_waits, ticket, ticket_intro, unanswered,
+    unknown_to, unreviewed,
 };
 pub use rescue::rescued;
 pub use safety_words::safety_words;
 pub use seen::Seen;
 pub use sent::{not_delivered, still_waits, waits_for_safe_topic};
 pub use standing::{
-    begin_of, earlier_posts, identity_intro, joined, name_with_kind, newest_posts, node_status,
-    other_copy, status, storage, topic, topic_intro, topics, up_intro,
+    after_joining, begin_of, earlier_posts, identity_intro, joined, name_with_kind, newest_posts,
+    node_status, other_copy, status, storage, topic, topic_intro, topics, up_intro,
 };
 pub use sync::{handed_over, sync_age, synced};
 pub use talks::{hold, invited};

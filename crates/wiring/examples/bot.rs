@@ -17,15 +17,12 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
 }
 
 async fn answer_pings(kukuri: &Client, topic: &TopicName) -> Result<(), Failure> {
-    let started_at = kukuri.now();
     kukuri.join(topic).await?;
     // With a saved cursor in place of `None`, it would also get what it has missed.
     let mut feed = kukuri.follow_posts(topic, None).await?;
     println!("listening in #{topic}");
     while let Some(item) = feed.next_item().await? {
-        // The topic's history arrives too.
         if let Followed::Post(post, ..) = item
-            && post.event.order().at() >= started_at
             && post.text() == "ping"
         {
             kukuri.reply(topic, post.event.id(), "pong").await?;

@@ -20,6 +20,7 @@ mod https;
 pub mod keys;
 mod mailbox;
 mod metrics;
+pub mod mirror;
 mod open;
 pub mod owner_key_file;
 mod place;

@@ -434,7 +434,8 @@ fn slow_bookmarks_keep_posts_of_all_topics() {
     let foreign = foreign.id().to_string();
     for scene in strangers.scenes() {
         let none = scene.run(&["bookmark"]);
-        none.check(0, &["you have no bookmarks"]);
+        none.check(0, &[]);
+        assert_eq!((none.out.as_str(), none.err.as_str()), ("", ""));
         let short = &foreign[..8];
         let added = scene.json(&["bookmark", "lobby", short]);
         assert_eq!(

@@ -32,7 +32,11 @@ use crate::{
 };
 
 /// Commands that are not run here, by a part of them, and why.
-const NOT_HERE: [(&str, &str); 37] = [
+const NOT_HERE: [(&str, &str); 38] = [
+    (
+        "kv mirror",
+        "it needs other machines, as the tests of a fleet have",
+    ),
     ("mailbox family --on", "it asks public servers"),
     ("wss://", "it calls another machine"),
     ("mailbox family --accept", "it needs another member"),

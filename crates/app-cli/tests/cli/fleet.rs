@@ -1,46 +1,80 @@
-//! The commands and scripts of the guide's page "A fleet of machines", as they stand, on machines with a private DHT.
+//! The commands of the guide's page "A fleet of machines", as they stand, with a private DHT and Debian's nginx.
 //!
-//! The machines have no systemd. Their `systemctl` only records its calls, and the tests start the units' commands.
+//! The machines have no systemd. Their `systemctl` only starts or reloads nginx, and the tests start the unit's command.
+//! Each machine has its `/etc` in its home folder, and its nginx listens on a socket there.
 
-use std::{fs, path::Path, process::Command};
+use std::{
+    fs,
+    io::{Read as _, Write as _},
+    os::unix::net::{UnixDatagram, UnixStream},
+    path::Path,
+    process::Command,
+};
 
+use kukuri_application::testing::deadline;
 use kukuri_infra_iroh::testnet::PrivateDht;
-use serde_json::{Map, json};
+use serde_json::{Value, json};
 
 use crate::{
     following::write_script,
     program::{Home, Running, Said, run, until},
     samples::noise,
-    scripts::{block_of, blocks_of, start_of_unit},
+    scripts::{block_of, blocks_of},
 };
 
 const PAGE: &str = "docs/guide/fleet.md";
 
 // A part of each block of the page.
-const PREPARE: &str = "jq -r .pubkey > trust";
+const PREPARE: &str = "identity show";
 const CONFIGURATION: &str = "Welcome to the lab";
-const JOIN_SCRIPT: &str = "# join.sh:";
-const APPLY_SCRIPT: &str = "# apply.sh:";
-const START: &str = "loginctl";
-const LIST_MEMBERS: &str = "topic members";
-const PUT_TEXT: &str = "put lab config/motd";
-const PUT_FILE: &str = "put lab config/tls.der";
+const UNIT: &str = "Type=notify";
+const SET_UP: &str = "enable --now";
+const PUSH: &str = "--dir site";
+const TABLE: &str = "2 of 3";
+const REVERT: &str = "kv revert";
+const MAKE_AGE_KEY: &str = "age-keygen";
+const ENCRYPT: &str = "age -r";
+const DECRYPT: &str = "age -d";
 const CRONTAB: &str = "*/15";
-const REPAIR: &str = "--except";
+const REMOVE: &str = "topic remove";
 const NEW_SECRET: &str = "--yes\n(umask";
-const TAKE_NEW_SECRET: &str = "--user restart";
+const TAKE_NEW_SECRET: &str = "systemctl restart";
 const INVITE: &str = "--if-missing";
 const ACCEPT: &str = "topic accept";
-const REMOVE: &str = "topic remove";
 const MEND_CLONE: &str = "cloned-profile";
 
-/// The whole of one block.
-const IMPORT: &str = "kukuri kv import lab lab.json\n";
+const SYSTEMCTL: &str = r#"#!/bin/sh
+[ "$1" = reload-or-restart ] || exit 0
+if [ -s ~/nginx.pid ]; then nginx -s reload; else nginx; fi
+"#;
 
-const UNTRUSTED: i32 = 9;
+/// The check lasts for as long as the file `hang` is there.
+const NGINX: &str = r#"#!/bin/sh
+cd
+while [ "$1" = -t ] && [ -e hang ]; do touch hanging; sleep 0.1; done
+exec /usr/sbin/nginx -p ~/ -c ~/nginx.conf -e ~/error.log "$@"
+"#;
+
+const NGINX_CONF: &str = "pid nginx.pid;
+events {}
+http {
+    access_log off;
+    client_body_temp_path temp; proxy_temp_path temp; fastcgi_temp_path temp;
+    uwsgi_temp_path temp; scgi_temp_path temp;
+    include etc/nginx/conf.d/*.conf;
+}";
+
+const NETWORK: i32 = 5;
+const REFUSED: i32 = 9;
 
 fn block(part: &str) -> String {
     block_of(PAGE, part)
+}
+
+/// The page's configuration, with this answer.
+fn site(answer: &str) -> String {
+    let site = block(CONFIGURATION).replace("Welcome to the lab", answer);
+    site.replace("8080", "unix:web.sock")
 }
 
 /// The DHT on which the machines find each other.
@@ -59,37 +93,43 @@ impl Network {
         }
     }
 
-    fn computer(&self, name: &str) -> Computer {
+    fn computer(&self, name: &str, trusted: &str) -> Computer {
         let home = Home::at_full_cost();
-        write_script(&home, "systemctl", "#!/bin/sh\necho \"$*\" >> ~/calls\n");
-        write_script(&home, "loginctl", "#!/bin/sh\n");
+        write_script(&home, "systemctl", SYSTEMCTL);
+        write_script(&home, "nginx", NGINX);
         write_script(&home, "uname", &format!("#!/bin/sh\necho {name}\n"));
-        let bootstrap = self.dht.bootstrap()[0].clone();
-        Computer { home, bootstrap }
+        fs::write(home.beside("nginx.conf"), NGINX_CONF).expect("written");
+        fs::create_dir_all(home.beside("etc/nginx/conf.d")).expect("made");
+        Computer {
+            home,
+            bootstrap: self.dht.bootstrap()[0].clone(),
+            trusted: trusted.to_owned(),
+        }
     }
 
-    /// The admin's laptop, with a passphrase file in place of a keyring.
-    fn laptop(&self) -> Computer {
-        let laptop = self.computer("laptop");
+    /// The admin's laptop after these commands, with a passphrase file in place of a keyring.
+    fn laptop(&self, commands: &str) -> Computer {
+        let mut laptop = self.computer("laptop", "admins");
         laptop.ok("kukuri config set keyring.store file keyring.passphrase_file ~/keys");
         fs::copy(laptop.home.passphrase(), laptop.home.beside("keys")).expect("copied");
-        laptop.write("lab.json", block(CONFIGURATION));
+        let said = laptop.ok(&block(commands));
+        if let Some(key) = said.split_whitespace().find(|it| it.starts_with("npub1")) {
+            key.clone_into(&mut laptop.trusted);
+        }
+        laptop.write("site/site.conf", site("one"));
         laptop
     }
 
-    /// A machine with the page's image, and with the laptop's secret or invite.
+    /// A machine that was set up with the laptop's secret or invite.
     fn machine(&self, name: &str, laptop: &Computer, entry: &str) -> Computer {
-        let machine = self.computer(name);
-        machine.ok("mkdir -p lab state/kukuri-watch");
-        let mut join = block(JOIN_SCRIPT);
-        if entry == "lab.invite" {
-            let (start, _last) = join.trim_end().rsplit_once('\n').expect("several lines");
-            join = format!("{start}\n{}", block(ACCEPT));
-        }
-        write_script(&machine.home, "lab/join.sh", &join);
-        write_script(&machine.home, "lab/apply.sh", &block(APPLY_SCRIPT));
-        machine.receive("trust", laptop);
+        let machine = self.computer(name, &laptop.trusted);
         machine.receive(entry, laptop);
+        let mut commands = block(SET_UP);
+        if entry == "lab.invite" {
+            commands =
+                commands.replace("kukuri topic join", &format!("{} #", block(ACCEPT).trim()));
+        }
+        machine.ok(&machine.adapt(&commands));
         machine
     }
 }
@@ -97,6 +137,14 @@ impl Network {
 struct Computer {
     home: Home,
     bootstrap: String,
+    /// What stands for `YOUR_KEY`.
+    trusted: String,
+}
+
+impl Drop for Computer {
+    fn drop(&mut self) {
+        self.run("[ ! -s nginx.pid ] || nginx -s stop");
+    }
 }
 
 impl Computer {
@@ -144,41 +192,77 @@ impl Computer {
         node
     }
 
-    fn watch(&self) -> Running {
-        Running::start(&mut self.shell(&format!("exec {}", start_of_unit("lab"))))
+    /// Moves the paths of the page's commands into this machine's home folder.
+    fn adapt(&self, commands: &str) -> String {
+        let home = self.home.beside("").display().to_string();
+        let commands = commands.replace("/root/", &home);
+        let commands = commands.replace("/etc/", &format!("{home}etc/"));
+        commands.replace("YOUR_KEY", &self.trusted)
+    }
+
+    /// The command of the page's unit, with this check in place of its own.
+    fn unit(&self, check: Option<&str>) -> Command {
+        let unit = block(UNIT);
+        let start = unit.lines().find_map(|it| it.strip_prefix("ExecStart="));
+        let usual = "--check 'nginx -t'";
+        let start = start.expect("a command");
+        let start = start.replace(usual, check.unwrap_or(usual).trim());
+        self.shell(&format!("exec {}", self.adapt(&start)))
+    }
+
+    fn mirror(&self) -> Running {
+        Running::start(&mut self.unit(None))
     }
 
     fn write(&self, name: &str, bytes: impl AsRef<[u8]>) {
-        fs::write(self.home.beside(name), bytes).expect("written");
+        let path = self.home.beside(name);
+        fs::create_dir_all(path.parent().expect("a folder")).expect("made");
+        fs::write(path, bytes).expect("written");
     }
 
     fn receive(&self, name: &str, from: &Computer) {
-        let target = self.home.beside("lab").join(name);
-        fs::copy(from.home.beside(name), target).expect("copied");
+        fs::copy(from.home.beside(name), self.home.beside(name)).expect("copied");
     }
 
-    fn config(&self, name: &str) -> Option<Vec<u8>> {
-        fs::read(self.home.beside("lab/config").join(name)).ok()
+    /// A file behind the link.
+    fn file(&self, name: &str) -> Option<Vec<u8>> {
+        fs::read(self.home.beside("etc/nginx/fleet").join(name)).ok()
     }
 
+    /// Waits until nginx answers with this text.
     #[track_caller]
-    fn wait_for(&self, name: &str, value: impl AsRef<[u8]>) {
-        until(name, || {
-            self.config(name).as_deref() == Some(value.as_ref())
+    fn wait_for(&self, answer: &str) {
+        let ask = || {
+            let mut stream = UnixStream::connect(self.home.beside("web.sock")).ok()?;
+            stream.write_all(b"GET / HTTP/1.0\r\n\r\n").ok()?;
+            let mut text = String::new();
+            stream.read_to_string(&mut text).ok().map(|_| text)
+        };
+        let end = format!("\r\n\r\n{answer}\n");
+        until(answer, || ask().is_some_and(|it| it.ends_with(&end)));
+    }
+
+    /// Pushes the folder, and waits for the machines for as long as a busy test may need.
+    fn push(&self) -> Said {
+        let secs = deadline().as_secs() / 2;
+        self.run(&block(PUSH).replace("lab site", &format!("lab site --wait {secs}")))
+    }
+
+    /// Waits until `kv mirrors` lists these machines in these states.
+    #[track_caller]
+    fn wait_for_states(&self, expected: &Value) {
+        until(&expected.to_string(), || {
+            let said = self.run("kukuri kv mirrors lab site --wait 0 --json");
+            let view: Value = serde_json::from_str(&said.out).unwrap_or_default();
+            let mirrors = view["mirrors"].as_array().into_iter().flatten();
+            let name = |it: &Value| it["author"]["name"].as_str().unwrap_or_default().to_owned();
+            Value::from_iter(mirrors.map(|it| (name(it), it["state"].clone()))) == *expected
         });
     }
 
-    fn reloads(&self) -> usize {
-        let calls = fs::read_to_string(self.home.beside("calls")).unwrap_or_default();
-        calls.matches("reload-or-restart my-app").count()
-    }
-
-    /// Writes a value as an intruder would, and waits until `other` has it.
-    fn intrude(&self, other: &Computer) {
-        self.ok("kukuri kv put lab config/extra x; kukuri kv put lab config/port 1");
-        until("it has spread", || {
-            other.run("kukuri kv get lab config/port").out == "1"
-        });
+    fn revision(&self) -> String {
+        let said = self.ok("kukuri kv get lab site --revision");
+        said.trim().to_owned()
     }
 }
 
@@ -187,167 +271,172 @@ fn the_tests_know_every_block_of_the_page() {
     let parts = [
         PREPARE,
         CONFIGURATION,
-        JOIN_SCRIPT,
-        APPLY_SCRIPT,
-        START,
-        LIST_MEMBERS,
-        PUT_TEXT,
-        PUT_FILE,
+        UNIT,
+        SET_UP,
+        PUSH,
+        TABLE,
+        REVERT,
+        MAKE_AGE_KEY,
+        ENCRYPT,
+        DECRYPT,
         CRONTAB,
-        REPAIR,
+        REMOVE,
         NEW_SECRET,
         TAKE_NEW_SECRET,
         INVITE,
         ACCEPT,
-        REMOVE,
         MEND_CLONE,
     ];
-    let known = parts.map(block);
-    let mut others = blocks_of(PAGE);
-    others.retain(|block| !known.contains(block));
-    assert_eq!(others, [IMPORT]);
+    assert_eq!(blocks_of(PAGE), parts.map(block));
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test slow"]
-fn slow_a_fleet_applies_values_of_every_kind_and_reloads_once_for_an_import() {
+fn slow_nginx_outlasts_two_bad_pushes_a_kill_during_a_check_and_a_revert() {
     let network = Network::new();
-    let laptop = network.laptop();
-    laptop.ok(&block(PREPARE));
-    laptop.ok(&format!("{} --wait 0", IMPORT.trim()));
-    let pi = network.machine("pi-1", &laptop, "lab.secret");
-    pi.ok(&block(START));
-    pi.ok("~/lab/join.sh");
-    let node = pi.up();
-    let watcher = pi.watch();
-    assert!(laptop.ok(&block(LIST_MEMBERS)).contains("in sync"));
-    pi.wait_for("port", "8080");
+    let laptop = network.laptop(PREPARE);
+    let web = network.machine("web-1", &laptop, "lab.secret");
+    let mut mirror = web.mirror();
+    mirror.wait_for("no value here yet");
+    laptop.write("site/large", noise(300_000));
+    let pushed = laptop.push();
+    pushed.check(0, &[]);
+    assert!(pushed.out.contains("1 of 1 have applied"), "{pushed:#?}");
+    web.wait_for("one");
+    assert!(web.file("large") == Some(noise(300_000)));
 
-    let laptop_node = laptop.up();
-    laptop.ok(&block(PUT_TEXT));
-    pi.wait_for("motd", "Maintenance on Sunday");
-    for bytes in [vec![0xff, 0, b'\n'], noise(135_000), Vec::new()] {
-        laptop.write("tls.der", &bytes);
-        laptop.ok(&block(PUT_FILE));
-        pi.wait_for("tls.der", bytes);
+    let _node = laptop.up();
+    let good = laptop.revision();
+    assert!(laptop.push().out.contains("has this folder already"));
+    assert_eq!(laptop.revision(), good);
+    for bad in ["lisen", "retrun"] {
+        laptop.write("site/bad.conf", format!("{bad} 1;"));
+        let pushed = laptop.push();
+        pushed.check(REFUSED, &["refused"]);
+        assert!(
+            pushed.out.contains(&format!("unknown directive \"{bad}\"")),
+            "{pushed:#?}"
+        );
+        assert_eq!(web.file("bad.conf"), None);
     }
 
-    let is_applied = |revision: &str| pi.run("cat lab/applied").out.contains(revision.trim());
-    let revision = laptop.ok("kukuri kv get lab config/tls.der --revision");
-    until("the service is reloaded", || is_applied(&revision));
-    let before = pi.reloads();
-    let keys = Map::from_iter((10..70).map(|n| (format!("config/../{n}"), json!(n))));
-    laptop.write("lab.json", json!(keys).to_string());
-    laptop.ok(IMPORT);
-    pi.wait_for("..%2F69", "69");
-    // The cursor has a key once the script has run for it.
-    until("each change is handled", || {
-        let cursor = pi.ok("cat state/kukuri-watch/lab.cursor");
-        keys.keys().all(|key| cursor.contains(key))
-    });
-    assert_eq!(pi.reloads(), before + 1);
-
-    // Under cron, the machine applies nothing while it cannot tell whether its values are fresh.
-    drop(watcher);
-    laptop.ok("kukuri kv put lab config/port 9090 --require-receipt");
-    node.stop_cleanly();
-    laptop_node.stop_cleanly();
-    let crontab = block(CRONTAB);
-    let (_, job) = crontab.split_once("* * * *").expect("a line of cron");
-    let alone = pi.run(&job.replace("sync lab", "sync lab --wait 1"));
-    assert_eq!(
-        (alone.code, pi.config("port")),
-        (Some(5), Some(b"8080".to_vec()))
+    // The power fails during the check of a third bad folder.
+    web.write("hang", "");
+    laptop.write("site/bad.conf", "third 1;");
+    laptop.ok("kukuri kv put lab site --dir site");
+    until("the check runs", || web.home.beside("hanging").exists());
+    drop(mirror);
+    web.ok("nginx -s stop || kill $(cat nginx.pid); while [ -e nginx.pid ]; do sleep 0.1; done");
+    assert!(web.file("bad.conf").is_some());
+    let systemd = UnixDatagram::bind(web.home.beside("notify")).expect("bound");
+    systemd.set_read_timeout(Some(deadline())).expect("set");
+    // This reload holds the mirror up, so that the link is seen as the service would see it.
+    let reload = "while [ -e ~/hang ]; do sleep 0.1; done\nif [";
+    write_script(&web.home, "systemctl", &SYSTEMCTL.replace("if [", reload));
+    let _mirror = Running::start(
+        web.unit(None)
+            .env("NOTIFY_SOCKET", web.home.beside("notify")),
     );
-    let _laptop_node = laptop.up();
-    pi.ok(job);
-    assert_eq!(pi.config("port"), Some(b"9090".to_vec()));
+    let mut message = [0; 16];
+    let len = systemd.recv(&mut message).expect("it is ready");
+    assert_eq!(
+        (&message[..len], web.file("bad.conf")),
+        (&b"READY=1\n"[..], None)
+    );
+    web.ok("rm hang");
+    web.wait_for("one");
+
+    laptop.ok("rm site/bad.conf site/large");
+    laptop.write("site/hosts/web-1/site.conf", site("two"));
+    laptop.push().check(0, &[]);
+    web.wait_for("two");
+    assert_eq!(web.file("large"), None);
+    // Another member deletes the key, which changes nothing on the machines.
+    web.ok("kukuri kv delete lab site");
+    laptop.wait_for_states(&json!({ "web-1": "refused" }));
+    laptop.ok(&block(REVERT).replace("4efa9414", &good[..8]));
+    web.wait_for("one");
+    assert!(web.file("large") == Some(noise(300_000)));
+    laptop.wait_for_states(&json!({ "web-1": "current" }));
+    assert_eq!(web.ok("ls -d etc/nginx/fleet.??????* | wc -l").trim(), "2");
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test slow"]
-fn slow_a_fleet_mends_a_clone_and_moves_to_a_new_secret() {
+fn slow_a_fleet_mends_a_clone_forgets_a_dead_machine_and_moves_to_a_new_secret() {
     let network = Network::new();
-    let laptop = network.laptop();
-    laptop.ok(&block(PREPARE));
-    let _laptop_node = laptop.up();
-    laptop.ok(IMPORT);
-    let pi = network.machine("pi-1", &laptop, "lab.secret");
-    pi.ok(&block(START));
-
-    let clone = network.machine("pi-2", &laptop, "lab.secret");
-    let folder = pi.home.beside("");
-    clone.ok(&format!(
-        "cd '{}'; cp -a .local .config .kukuri-passphrase ~",
-        folder.display()
-    ));
+    let laptop = network.laptop(PREPARE);
+    let laptop_node = laptop.up();
+    laptop.ok("kukuri kv put lab site --dir site --wait 0");
+    let web = network.machine("web-1", &laptop, "lab.secret");
+    let clone = network.computer("web-3", &laptop.trusted);
+    let folder = web.home.beside("");
+    let folder = folder.display();
+    clone.ok(&format!("cd '{folder}'; cp -a .local lab.secret ~"));
     clone.ok(&block(MEND_CLONE));
-    let key = "kukuri identity show --json | jq -r .pubkey";
-    assert_ne!(clone.ok(key), pi.ok(key));
-    let _clone_node = clone.up();
-    let _node = pi.up();
-    let mut watcher = pi.watch();
-    pi.wait_for("port", "8080");
-    until("the clone is in", || {
-        clone.run("kukuri kv get lab config/port").code == Some(0)
-    });
+    clone.ok(&clone.adapt(&block(SET_UP)));
 
-    clone.intrude(&laptop);
-    assert_eq!(watcher.wait().code(), Some(UNTRUSTED));
-    assert_eq!(pi.config("port"), Some(b"8080".to_vec()));
+    // One machine has a secret of its own, and the other runs cron.
+    let key = web.run(&block(MAKE_AGE_KEY)).err;
+    let key = key.split_whitespace().last().expect("a public key");
+    laptop.write("tls.key", "only for web-1");
+    laptop.ok("mkdir -p site/hosts/web-1");
+    laptop.ok(&block(ENCRYPT).replace("AGE_KEY", key));
+    laptop.ok("kukuri kv put lab site --dir site");
+    let mut mirror = Running::start(&mut web.unit(Some(&block(DECRYPT))));
+    web.wait_for("one");
+    assert_eq!(web.file("tls.key"), Some(b"only for web-1".to_vec()));
+    let crontab = clone.adapt(&block(CRONTAB));
+    let (_, job) = crontab.split_once("* * * *").expect("a line of cron");
+    clone.ok("nginx");
+    assert_eq!(clone.run(job).err, "");
+    clone.wait_for("one");
+    assert_eq!(clone.file("tls.key.age"), None);
+    laptop.wait_for_states(&json!({ "web-1": "current", "web-3": "current" }));
 
-    laptop.write("lab.json", r#"{"config/port": "443"}"#);
+    laptop.write("site/site.conf", site("two"));
+    laptop.ok("kukuri kv put lab site --dir site");
+    laptop.wait_for_states(&json!({ "web-1": "current", "web-3": "silent" }));
+    laptop
+        .run("kukuri kv mirrors lab site --wait 0")
+        .check(NETWORK, &[]);
+    laptop.ok(&block(REMOVE));
+    laptop.wait_for_states(&json!({ "web-1": "current" }));
+
     laptop.ok(&block(NEW_SECRET));
-    pi.receive("lab.secret", &laptop);
-    pi.ok(&block(TAKE_NEW_SECRET));
-    // Until the new values are here, the unit would fail and start again.
-    until("the values are in the new topic", || {
-        pi.run("kukuri kv get lab config/port").out == "443"
-    });
-    let _watcher = pi.watch();
-    pi.wait_for("port", "443");
-    assert_eq!(clone.ok("kukuri kv get lab config/port"), "1");
+    web.receive("lab.secret", &laptop);
+    let commands = block(TAKE_NEW_SECRET);
+    let (leave, rest) = commands.split_once('\n').expect("several lines");
+    web.ok(leave);
+    mirror.wait();
+    web.ok(rest);
+    let _mirror = web.mirror();
+    assert_eq!(web.file("site.conf"), Some(site("two").into_bytes()));
+    laptop.write("site/site.conf", site("three"));
+    laptop.ok("kukuri kv put lab site --dir site --wait 0");
+    web.wait_for("three");
+    laptop_node.stop_cleanly();
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test slow"]
-fn slow_a_fleet_with_invites_removes_a_machine_and_repairs_its_writes() {
+fn slow_a_fleet_with_invites_refuses_the_folder_of_a_machine() {
     let network = Network::new();
-    let laptop = network.laptop();
-    laptop.ok(&block(INVITE));
-    laptop.ok(&format!("{} --wait 0", IMPORT.trim()));
+    let laptop = network.laptop(INVITE);
+    let _node = laptop.up();
+    laptop.ok("kukuri kv put lab site --dir site --wait 0");
+    let web = network.machine("web-1", &laptop, "lab.invite");
+    let mut mirror = web.mirror();
+    web.wait_for("one");
 
-    // Nobody is online to let the first machine in.
-    let pi = network.machine("pi-1", &laptop, "lab.invite");
-    let join = "sed 's/--yes/--yes --wait 1/' lab/join.sh | sh";
-    pi.run(join).check(5, &[]);
-    let waiting = pi.run("lab/apply.sh");
-    assert_ne!(waiting.code, Some(0), "{waiting:#?}");
-    assert!(!pi.home.beside("lab/config").exists() && pi.reloads() == 0);
-
-    let _laptop_node = laptop.up();
-    let _node = pi.up();
-    until("it is let in", || pi.run("lab/apply.sh").code == Some(0));
-    assert_eq!(pi.config("port"), Some(b"8080".to_vec()));
-
-    let intruder = network.machine("pi-3", &laptop, "lab.invite");
-    intruder.ok(&block(START));
-    let _intruder_node = intruder.up();
-    until("it has the values", || {
-        intruder.run("lab/apply.sh").code == Some(0)
-    });
-    intruder.intrude(&pi);
-    pi.run("lab/apply.sh").check(UNTRUSTED, &["config/"]);
-    until("the laptop knows its name", || {
-        laptop.ok("kukuri topic members lab").contains("pi-3")
-    });
-    laptop.ok(&block(REMOVE));
-    laptop.ok(&block(REPAIR));
-    until("the keys are repaired", || {
-        pi.run("lab/apply.sh").code == Some(0)
-    });
-    assert_eq!(
-        (pi.config("port"), pi.config("extra")),
-        (Some(b"8080".to_vec()), None)
-    );
+    // The intruder stores the very folder that the laptop has, which must not keep the laptop from writing.
+    web.ok(&format!(
+        "cp -a '{}' .",
+        laptop.home.beside("site").display()
+    ));
+    web.ok("kukuri kv put lab site --dir site");
+    mirror.wait_for("whom you do not trust");
+    laptop.wait_for_states(&json!({ "web-1": "refused" }));
+    laptop.push().check(0, &[]);
+    mirror.stop().check(130, &[]);
 }

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use crate::{
     family::{accept, id_of, member, named, ok, owner, up_near, up_with},
     program::{Home, Running, json_of, run, says, through_shell, until, up},
+    socket::Script,
 };
 
 /// Writes an executable file beside the home.
@@ -34,7 +35,7 @@ fn command(home: &Home, words: &str) -> Command {
 fn start(home: &Home, words: &str) -> Running {
     let mut command = through_shell(&command(home, words), "exec \"$0\" \"$@\" 2>&1");
     let mut follower = Running::start(command.current_dir(home.beside("")));
-    follower.wait_for("watching #");
+    follower.wait_for("watching ");
     follower
 }
 
@@ -88,6 +89,88 @@ fn a_program_gets_each_new_post_as_it_is_now_until_it_has_handled_it() {
         texts,
         [Some(&json!("last")), Some(&json!("Saturday")), None]
     );
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_bot_of_all_topics_skips_a_failing_post_and_gets_what_the_socket_gives() {
+    let home = in_lobby();
+    let _node = up(&home);
+    write_script(&home, "bot", "#!/bin/sh\ntee -a got | grep -v poison\n");
+    let words = "read --follow --cursor cursor --exec ./bot --retries 1";
+    let mut socket = Script::subscribed(&home, &json!({ "topic": "lobby" }));
+    let mut bot = start(&home, words);
+    let poison = write(&home, "post lobby poison");
+    let id = poison["event"]["id"].as_str().expect("an id");
+    assert!(bot.wait_for("kukuri skips it").contains(id));
+    ok(&home, &["topic", "create", "later"]);
+    ok(&home, &["post", "--", "later", "-3 °C"]);
+    assert_eq!(next_line(&mut bot, "post")["text"], "-3 °C");
+    bot.stop().check(130, &[]);
+    write(&home, "post lobby missed");
+    assert_eq!(
+        next_line(&mut start(&home, words), "post")["text"],
+        "missed"
+    );
+
+    let got = fs::read_to_string(home.beside("got")).expect("written");
+    assert_eq!(
+        got.matches(id).count(),
+        2 * 2,
+        "two runs, and the id is twice in a line"
+    );
+    let line: Value = serde_json::from_str(got.lines().next().expect("a line")).expect("JSON");
+    let mut events = std::iter::repeat_with(|| socket.event());
+    let event = events.find(|it| it["type"] == "post").expect("an event");
+    for field in ["id", "text", "is_own", "topic_id"] {
+        assert!(
+            event[field] == line[field] && !line[field].is_null(),
+            "{field}"
+        );
+    }
+    let other = "read lobby --follow --cursor cursor";
+    run(&mut command(&home, other), "").check(2, &["not a cursor of this command"]);
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_bot_that_fails_first_delivers_its_answer() {
+    let (mika, _node) = owner();
+    let home = member(&mika, "bot");
+    let kukuri = env!("CARGO_BIN_EXE_kukuri");
+    write_script(
+        &home,
+        "bot",
+        &format!("#!/bin/sh\n'{kukuri}' post family answer\nexit 1\n"),
+    );
+    let near = crate::family::near(&mika);
+    let mut bot = start(
+        &home,
+        &format!("--set {near} read family --follow --exec ./bot"),
+    );
+    ok(&mika, &["post", "family", "question"]);
+    assert_eq!(bot.wait().code(), Some(9));
+    assert!(crate::family::texts(&mika, "family").contains(&"answer".to_owned()));
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_script_gets_no_advice() {
+    let home = named("aoi");
+    for words in [
+        "topic join lobby",
+        "post lobby hi --wait 2",
+        "kv put lobby a b --wait 2",
+        "topic create lab",
+    ] {
+        let said = run(&mut command(&home, words), "");
+        said.check(0, &[]);
+        let all = said.out + &said.err;
+        assert!(
+            !all.contains("kukuri ") && !all.contains("Ctrl-C"),
+            "{words}: {all}"
+        );
+    }
 }
 
 #[test]

@@ -48,7 +48,7 @@ impl Machine {
         }
         let notify = "#!/bin/sh\nprintf '%s: %s\\n' \"$2\" \"$3\" >> notified\n";
         write_script(&home, "notify-send", notify);
-        write_script(&home, "apply.sh", "#!/bin/sh\ncat >> changes\n");
+        write_script(&home, "on-change.sh", "#!/bin/sh\ncat >> changes\n");
         let server = near(server);
         Self { home, server }
     }
@@ -95,7 +95,7 @@ impl Machine {
         fs::read_to_string(self.home.beside(name)).unwrap_or_default()
     }
 
-    /// Waits until the changes that `apply.sh` got add up to these values.
+    /// Waits until the changes that `on-change.sh` got add up to these values.
     #[track_caller]
     fn wait_for_config(&self, expected: &Value) {
         until("the changes have come", || {
@@ -127,7 +127,7 @@ fn slow_a_watcher_misses_no_change_through_restarts() {
 
     // At boot the watcher is faster than the service.
     put("1");
-    let watching = watcher.start(&block("--cursor apply.cursor"));
+    let watching = watcher.start(&block("--cursor changes.cursor"));
     check(json!({ "config/port": "1" }));
     let node = watcher.up();
     let motd = "Maintenance on Sunday";
@@ -142,7 +142,7 @@ fn slow_a_watcher_misses_no_change_through_restarts() {
     drop(watching);
     ok(&server, &["kv", "delete", "lab", "config/motd"]);
     ok(&watcher.home, &["sync", "lab"]);
-    let watching = watcher.start(&block("--cursor apply.cursor"));
+    let watching = watcher.start(&block("--cursor changes.cursor"));
     check(json!({ "config/port": "2", "config/motd": null }));
     watching.stop().check(130, &[]);
 

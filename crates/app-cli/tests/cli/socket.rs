@@ -51,7 +51,7 @@ impl Script {
         }
     }
 
-    fn event(&mut self) -> Value {
+    pub fn event(&mut self) -> Value {
         let queued = self.events.pop_front();
         queued.unwrap_or_else(|| self.read()["params"]["event"].take())
     }

@@ -36,6 +36,7 @@ mod front_ends;
 mod keys;
 mod mailboxes;
 mod membership;
+mod mirrors;
 mod moves;
 mod node;
 mod operations;
@@ -59,6 +60,7 @@ pub use front_ends::FrontEndProblem;
 pub use keys::{KeyProblem, KeyRemedy};
 pub use mailboxes::{MailboxProblem, MailboxRemedy};
 pub use membership::{MemberProblem, MemberRemedy};
+pub use mirrors::MirrorProblem;
 pub use moves::{MoveProblem, MoveRemedy};
 pub use node::{NodeProblem, NodeRemedy};
 pub use operations::OperationProblem;
@@ -80,6 +82,7 @@ problem_areas! {
     Key(KeyProblem),
     Mailbox(MailboxProblem),
     Member(MemberProblem),
+    Mirror(MirrorProblem),
     Move(MoveProblem),
     Node(NodeProblem),
     Operation(OperationProblem),

@@ -4,16 +4,19 @@
 //! The small ones are in this file, and each larger one has a module.
 
 pub(super) mod alerts;
+pub(super) mod all_posts;
 pub(super) mod backup_lacks;
 mod doctor;
 mod entries;
 pub(super) mod entry_changes;
 pub(super) mod import;
 pub mod mailbox;
+pub(super) mod mirror;
 pub(super) mod owner_key_files;
 pub(super) mod pending_deletions;
 pub(super) mod post_feed;
 pub(super) mod receipts;
+pub(super) mod reverting;
 mod shared_secret;
 pub mod syncing;
 pub(super) mod trust;

@@ -10,7 +10,7 @@ use kukuri_domain::{
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use serde_json::json;
 
-use super::Cursor;
+use super::{Cursor, FeedPosition};
 use crate::views::NamedTopic;
 
 /// A position that a command saves in a cursor file, to continue from there.
@@ -26,20 +26,28 @@ impl Position for Cursor {
     const IS_REQUIRED: bool = true;
 }
 
-/// The first line of a cursor file. `kukuri_cursor` holds the name of the command.
+impl Position for FeedPosition {
+    const COMMAND: &str = "read";
+    const IS_REQUIRED: bool = true;
+}
+
+/// The first line of a cursor file. `kukuri_cursor` holds the name of the command. A cursor of all topics names none.
 #[derive(Serialize, Deserialize)]
 struct Header {
     kukuri_cursor: String,
-    topic: TopicName,
-    topic_id: TopicId,
+    topic: Option<TopicName>,
+    topic_id: Option<TopicId>,
 }
 
 /// Returns the text of a whole cursor file with these positions.
-pub fn encode<P: Position>(topic: &NamedTopic, positions: impl Iterator<Item = P>) -> String {
+pub fn encode<P: Position>(
+    topic: Option<&NamedTopic>,
+    positions: impl Iterator<Item = P>,
+) -> String {
     let header = Header {
         kukuri_cursor: P::COMMAND.to_owned(),
-        topic: topic.name.clone(),
-        topic_id: topic.id,
+        topic: topic.map(|it| it.name.clone()),
+        topic_id: topic.map(|it| it.id),
     };
     let mut text = format!("{}\n", json!(header));
     text.extend(positions.map(|position| encode_position(&position)));
@@ -66,7 +74,10 @@ pub enum CursorError {
 ///
 /// # Errors
 /// [`CursorError`].
-pub fn decode<P: Position>(bytes: &[u8], topic: &NamedTopic) -> Result<Vec<P>, CursorError> {
+pub fn decode<P: Position>(
+    bytes: &[u8],
+    topic: Option<&NamedTopic>,
+) -> Result<Vec<P>, CursorError> {
     // A crash may have cut the last line within a character.
     let text = lossy_text_of(bytes);
     let text = with_plain_line_ends(&text);
@@ -75,7 +86,8 @@ pub fn decode<P: Position>(bytes: &[u8], topic: &NamedTopic) -> Result<Vec<P>, C
     let (header, first) = lines.next().ok_or(CursorError::Foreign)?;
     let header: Header = serde_json::from_str(header).map_err(|_| CursorError::Foreign)?;
     // Either may match. A renamed topic keeps its id, and one that was recreated after a theft keeps its name.
-    let is_same_topic = header.topic_id == topic.id || header.topic == topic.name;
+    let is_same_topic = header.topic_id == topic.map(|it| it.id)
+        || header.topic.as_ref() == topic.map(|it| &it.name);
     if !is_same_topic || header.kukuri_cursor != P::COMMAND {
         return Err(CursorError::Foreign);
     }
@@ -113,7 +125,7 @@ mod tests {
     }
 
     fn header<P: Position>() -> String {
-        encode::<P>(&lobby(), std::iter::empty())
+        encode::<P>(Some(&lobby()), std::iter::empty())
     }
 
     #[test]
@@ -126,7 +138,7 @@ mod tests {
             ("[1]\n[\"2\"]\n", Err(CursorError::Damaged(3))),
         ] {
             let text = format!("\u{FEFF}{}{lines}", header::<Vec<u32>>());
-            let positions = decode::<Vec<u32>>(text.as_bytes(), &lobby());
+            let positions = decode::<Vec<u32>>(text.as_bytes(), Some(&lobby()));
             assert_eq!(positions.map(|it| it.concat()), expected, "{lines:?}");
         }
     }
@@ -134,23 +146,26 @@ mod tests {
     #[test]
     fn only_a_watch_may_have_no_position() {
         let of_watch = header::<EntryPosition>();
-        assert!(decode::<EntryPosition>(of_watch.as_bytes(), &lobby()).is_ok());
+        assert!(decode::<EntryPosition>(of_watch.as_bytes(), Some(&lobby())).is_ok());
         for (text, expected) in [
             (of_watch, CursorError::Foreign),
             (header::<Cursor>(), CursorError::Damaged(2)),
             (header::<Cursor>() + "{\"sou", CursorError::Damaged(2)),
         ] {
-            assert_eq!(decode::<Cursor>(text.as_bytes(), &lobby()), Err(expected));
+            assert_eq!(
+                decode::<Cursor>(text.as_bytes(), Some(&lobby())),
+                Err(expected)
+            );
         }
     }
 
     proptest! {
         #[test]
         fn parser_a_cut_cursor_keeps_its_whole_lines(numbers: Vec<u32>, cut: prop::sample::Index) {
-            let text = encode(&lobby(), numbers.iter().map(|n| vec![*n]));
+            let text = encode(Some(&lobby()), numbers.iter().map(|n| vec![*n]));
             let cut = cut.index(text.len() - header::<Vec<u32>>().len() + 1);
             let text = &text[..text.len() - cut];
-            let positions = decode::<Vec<u32>>(text.as_bytes(), &lobby())?;
+            let positions = decode::<Vec<u32>>(text.as_bytes(), Some(&lobby()))?;
             prop_assert_eq!(positions.concat(), &numbers[..text.matches(']').count()]);
         }
     }

@@ -67,14 +67,14 @@ use crate::{
         EntryView, ExplainView, FileDetails, FileProgress, FileTotal, FileUsage, ForgottenView,
         FoundView, FoundedView, FounderView, HeardView, HiddenView, InboxItemView, InspectedFile,
         InviteView, InvitedView, KeptFiles, KeyRequestView, LeavePreview, LeftTopicView,
-        LinkPreview, LogView, Loss, MailboxChangeView, MailboxView, MembersView, MoveOfferView,
-        NameMark, NotificationView, NotifyLevel, OfferState, OperationResult, OperationView,
-        OwnDevicesView, OwnedTopicView, PairingOffer, PeerView, PersonView, PhotosView,
-        PlayableFile, PostView, PresenceView, ProfileView, PushObservation, ReceiptsView,
-        RemadeView, RemovalView, RequestView, SentRequestView, SentView, SmallCopyView, StatusView,
-        SwitchedOnView, SyncView, TicketPreview, TicketView, TopicPreferences, TopicView,
-        TriedFileServer, UnconfirmedMessage, UndeliveredView, UnfitRelay, UnreadView, WaitingView,
-        WebObservation, WebReach,
+        LinkPreview, LogView, Loss, MailboxChangeView, MailboxView, MembersView, MirrorReport,
+        MirrorsView, MoveOfferView, NameMark, NotificationView, NotifyLevel, OfferState,
+        OperationResult, OperationView, OwnDevicesView, OwnedTopicView, PairingOffer, PeerView,
+        PersonView, PhotosView, PlayableFile, PostView, PresenceView, ProfileView, PushObservation,
+        ReceiptsView, RemadeView, RemovalView, RequestView, SentRequestView, SentView,
+        SmallCopyView, StatusView, SwitchedOnView, SyncView, TicketPreview, TicketView,
+        TopicPreferences, TopicView, TriedFileServer, UnconfirmedMessage, UndeliveredView,
+        UnfitRelay, UnreadView, WaitingView, WebObservation, WebReach,
     },
 };
 
@@ -1322,6 +1322,20 @@ requests! {
     /// [`Code::Database`].
     "kv.admins" [] KvAdmins { topic: TopicRef } -> Vec<AuthorId>,
     pub(super) fn admins = local.list_admins(&topic);
+
+    /// The members who mirror a key, each with its own latest report and where that leaves it with the current write.
+    ///
+    /// # Errors
+    /// [`Code::NoEntry`] if the key was never written; [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
+    "kv.mirrors" [] KvMirrors { topic: TopicRef, key: EntryKey } -> MirrorsView,
+    pub fn mirrors = local.stored().list_mirrors(&topic, key);
+
+    /// Tells the members what this machine has done with a key that it mirrors, unless it has told them just that.
+    ///
+    /// # Errors
+    /// [`Code::Usage`] for a key of more than 175 bytes; those of `kv.write`.
+    "kv.report_mirror" [] KvReportMirror { topic: TopicRef, key: EntryKey, report: MirrorReport } -> (),
+    pub(super) fn report_mirror = local.node()?.write_mirror_report(&topic, &key, report);
 
     // Files
 

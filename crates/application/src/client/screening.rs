@@ -249,6 +249,8 @@ screened! {
     |view, screen|
     Posts => view.topic.screen(screen) && view.posts.screen(screen) && view.earlier.screen(screen),
     Arrivals => view.posts.screen(screen),
+    views::MirrorsView => view.mirrors.screen(screen),
+    views::MirrorView => screen.is_in(&view.author),
     ArrivedPost => view.post.screen(screen),
     Entries => view.entries.screen(screen),
     views::BookmarkView => view.post.screen(screen.within(view.topic_id)),

@@ -9,6 +9,7 @@ mod community;
 mod export;
 mod in_step;
 mod late;
+mod mirrors;
 mod reads;
 mod repairs;
 mod resending;

@@ -4,6 +4,8 @@
 //! what a caller may write. The engine signs a write (`engine::entries`). When members write the same key, the store
 //! decides which write wins, and this module must never decide that itself.
 
+pub(crate) mod mirror_reports;
+
 use std::collections::BTreeSet;
 
 use data_encoding::BASE64;

@@ -4,10 +4,10 @@
 //! logical clock), and the one with the greatest timestamp is the key's current write.
 
 use data_encoding::BASE64;
-use kukuri_domain::{EntryKey, EntryValue, EventId, Hlc, UnixMs, entry::EntryRank};
+use kukuri_domain::{EntryKey, EntryValue, EventId, FileId, Hlc, UnixMs, entry::EntryRank};
 use serde::{Deserialize, Serialize};
 
-use super::{AuthorView, FileView, RemovalView, json};
+use super::{AuthorView, FileState, FileView, RemovalView, json};
 use crate::ports::{PostState, StoredEntry};
 
 /// What became of a write.
@@ -134,6 +134,20 @@ impl EntryView {
         self.is_after_removal = removals.iter().any(|removal| {
             removal.precedes_times(self.author.pubkey, self.written_at, self.received_at)
         });
+    }
+
+    /// The bytes that were written; `None` for a deletion. Those of a file are its URL.
+    pub fn bytes(&self) -> Option<Vec<u8>> {
+        match (&self.value, &self.value_base64) {
+            (Some(text), _) => Some(text.clone().into_bytes()),
+            (None, base64) => BASE64.decode(base64.as_ref()?.as_bytes()).ok(),
+        }
+    }
+
+    /// Whether it holds this file, and all of that is on this device.
+    pub fn holds_whole(&self, id: FileId) -> bool {
+        let file = self.file.as_deref();
+        file.is_some_and(|file| file.id == id && file.availability.state == FileState::Here)
     }
 
     /// Whether it is the deletion that the writer's node makes by itself after a value has expired.

@@ -6,14 +6,17 @@
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
-use kukuri_application::{client::Trusted, engine::Condition};
+use kukuri_application::{
+    client::{Earlier, Trusted},
+    engine::Condition,
+};
 use kukuri_domain::{AuthorId, EventRef, encoding::is_word};
 use kukuri_terminal::language::pick;
 
 use super::{
-    DeliveryArgs, FollowArgs,
+    DeliveryArgs, FollowArgs, MirrorArgs,
     after_help::{AfterHelp, Examples, Paragraph, Text},
-    shared,
+    mirrors, shared,
 };
 
 /// Longest time to live: about a century. What is to stay longer needs none.
@@ -30,6 +33,12 @@ pub enum KvCommand {
         /// What is stored, and when.
         #[command(flatten)]
         put: PutArgs,
+        #[arg(help = pick(
+            "Store this folder as one tar archive, for 'kv mirror'. An equal folder writes nothing",
+            "このフォルダーを一つの tar アーカイブとして保存する（'kv mirror' 用）。内容が同じなら書き込まない",
+        ))]
+        #[arg(long, value_name = "FOLDER", conflicts_with_all = ["value", "file"])]
+        dir: Option<PathBuf>,
         /// How long to wait for a member.
         #[command(flatten)]
         delivery: DeliveryArgs,
@@ -104,6 +113,55 @@ pub enum KvCommand {
         topic: String,
         #[arg(help = pick("The key", "キー"))]
         key: String,
+    },
+    #[command(about = pick(
+        "Write an earlier value of a key again",
+        "キーの以前の値を書き込み直す",
+    ))]
+    #[command(after_help = mirrors::REVERT_EXAMPLES)]
+    Revert {
+        #[arg(help = shared::topic())]
+        topic: String,
+        #[arg(help = pick("The key", "キー"))]
+        key: String,
+        #[arg(help = pick(
+            "At least the first 8 digits of a revision, or a time (RFC 3339)",
+            "リビジョンの先頭 8 桁以上か、時刻（RFC 3339）",
+        ))]
+        #[arg(value_name = "REVISION|TIME", value_parser = mirrors::earlier)]
+        to: Earlier,
+        /// How long to wait for a member.
+        #[command(flatten)]
+        sync: WriteSyncArgs,
+    },
+    #[command(about = pick(
+        "Keep a folder on this machine equal to the one under a key",
+        "キーに保存されたフォルダーを、このマシンにミラーし続ける",
+    ))]
+    #[command(after_help = mirrors::MIRROR_EXAMPLES)]
+    Mirror {
+        #[arg(help = shared::topic())]
+        topic: String,
+        /// What, and where.
+        #[command(flatten)]
+        mirror: MirrorArgs,
+    },
+    #[command(about = pick(
+        "Show which machines have applied the folder under a key",
+        "キーのフォルダーをどのマシンが適用したか表示する",
+    ))]
+    #[command(after_help = mirrors::MIRRORS_EXAMPLES)]
+    Mirrors {
+        #[arg(help = shared::topic())]
+        topic: String,
+        #[arg(help = pick("The key", "キー"))]
+        key: String,
+        #[arg(help = pick(
+            "The most seconds to wait until every machine has applied or refused it",
+            "すべてのマシンが適用するか拒否するまで待つ最長の秒数",
+        ))]
+        #[arg(long, value_name = "SECS", default_value_t = 10)]
+        wait: u64,
     },
     #[command(about = pick(
         "Write the keys and values of a JSON object, or of JSON lines",
@@ -354,7 +412,7 @@ fn condition(text: &str) -> Result<Condition, String> {
 }
 
 /// A writer whom `--trust` or `--except` names. Anybody can take any name, and forge the start of a key.
-fn trusted(text: &str) -> Result<Trusted, &'static str> {
+pub(super) fn trusted(text: &str) -> Result<Trusted, &'static str> {
     if is_word(text, "admins") {
         return Ok(Trusted::Admins);
     }
@@ -429,6 +487,10 @@ const PUT_EXAMPLES: AfterHelp = AfterHelp(&[
          your node, so keep that running until somebody has it.",
         "ファイルや標準入力の値が 64 kB を超えると、ファイル（4 GB まで）として保存する。メンバーは自分の\n\
          ノードから取得するので、誰かが受け取るまでノードを動かしておく。",
+    ),
+    Text(
+        "A folder can have plain files and folders, up to 1 GiB and 100,000 of them. kukuri leaves out .git.",
+        "フォルダーに入れられるのは通常のファイルとフォルダーで、1 GiB、100,000 個まで。.git は含めない。",
     ),
     Text(
         "An expired value is erased from the members' disks, and newcomers cannot read it. In a public topic, or\n\

@@ -16,12 +16,18 @@ pub struct FollowArgs {
     pub cursor: Option<PathBuf>,
     #[arg(help = pick(
         "Run this program for each message or change, with a line of JSON on its standard input. \
-         No shell is used. If the program fails, kukuri ends with exit code 9",
+         No shell is used. If the program fails, kukuri ends with exit code 9, unless you give --retries",
         "メッセージや変更ごとにこのプログラムを実行し、標準入力に JSON を一行渡す。シェルは使わない。\
-         プログラムが失敗すると、終了コード 9 で終わる",
+         プログラムが失敗すると、--retries がなければ終了コード 9 で終わる",
     ))]
     #[arg(long, value_name = "PROGRAM")]
     pub exec: Option<PathBuf>,
+    #[arg(help = pick(
+        "If the program fails, run it up to N more times, and then log that message or change and go on",
+        "プログラムが失敗したら N 回までやり直し、それでも失敗したら、そのメッセージや変更をログに残して先へ進む",
+    ))]
+    #[arg(long, value_name = "N", requires = "exec")]
+    pub retries: Option<u32>,
 }
 
 impl FollowArgs {

@@ -49,7 +49,7 @@ pub async fn mute(
         // The mute has succeeded, so a failure here only loses the hint.
         let usage = client.file_usage().await.unwrap_or_default();
         if !forgets_files && usage.bytes > usage.own_bytes {
-            console.remark(&say!(
+            console.advise(&say!(
                 "to remove their files from this device too: kukuri mute {key} --forget-files",
                 "この人のファイルもこのデバイスから破棄するには: kukuri mute {key} --forget-files",
                 key = author.pubkey.short()

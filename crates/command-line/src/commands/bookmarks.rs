@@ -88,7 +88,7 @@ async fn list(args: &ProfileArgs, limit: u32) -> Result<(), Failure> {
             return console.json(&json!({ "bookmarks": bookmarks }));
         }
         if bookmarks.is_empty() {
-            console.remark(&say!(
+            console.advise(&say!(
                 "you have no bookmarks; add one: kukuri bookmark TOPIC ID",
                 "ブックマークはまだありません。メッセージを残すには: kukuri bookmark TOPIC ID"
             ));

@@ -9,7 +9,9 @@ mod deleting;
 mod exchange;
 mod exporting;
 mod importing;
+mod mirroring;
 mod reading;
+mod replacing;
 mod value;
 mod watching;
 
@@ -18,7 +20,7 @@ use std::time::{Duration, Instant};
 use kukuri_application::{
     catalogue::problems::AttachmentProblem,
     engine::Condition,
-    views::{EntryView, NamedTopic},
+    views::{AuthorView, EntryView, NamedTopic},
 };
 use kukuri_domain::{EntryKey, TopicRef};
 use kukuri_node::{
@@ -45,7 +47,9 @@ use super::{
     sending::{self, Sending},
     sync, with_client, with_node,
 };
-use crate::args::{DeletionArgs, DeliveryArgs, GetArgs, KvCommand, ProfileArgs, PutArgs};
+use crate::args::{
+    DeletionArgs, DeliveryArgs, GetArgs, KvCommand, ProfileArgs, PutArgs, WriteSyncArgs,
+};
 
 pub use value::{LargeValue, Write, no_value, spool_input, write_of};
 
@@ -59,8 +63,33 @@ pub async fn run(args: &ProfileArgs, command: KvCommand) -> Result<(), Failure> 
         KvCommand::Put {
             topic,
             put,
+            dir: Some(folder),
+            delivery,
+        } => {
+            let sync = WriteSyncArgs {
+                wait: delivery.wait,
+                require_receipt: delivery.require_receipt,
+            };
+            Box::pin(replacing::put_folder(args, &topic, &put, &folder, sync)).await
+        }
+        KvCommand::Put {
+            topic,
+            put,
+            dir: None,
             delivery,
         } => self::put(args, &topic, &put, delivery).await,
+        KvCommand::Revert {
+            topic,
+            key,
+            to,
+            sync,
+        } => replacing::revert(args, &topic, &key, to, sync).await,
+        KvCommand::Mirror { topic, mirror } => {
+            Box::pin(mirroring::mirror(args, &topic, mirror)).await
+        }
+        KvCommand::Mirrors { topic, key, wait } => {
+            mirroring::mirrors(args, &topic, &key, wait).await
+        }
         KvCommand::Get { topic, get } => self::get(args, &topic, &get).await,
         KvCommand::List { topic, page } => {
             with_kv(args, &topic, async |kv| kv.list(page).await).await
@@ -320,7 +349,11 @@ impl<'a> KvTopic<'a> {
         }
         let age = match self.client.sync_age_ms(&self.topic).await {
             Ok(Some(ms)) if Duration::from_millis(ms) < recent => return read,
-            Ok(age_ms) => render::sync_age(&self.topic.name, age_ms),
+            Ok(age_ms) => render::sync_age(
+                &self.topic.name,
+                age_ms,
+                self.console.is_terminal || read.is_err(),
+            ),
             // A topic that was left gets no newer values.
             Err(_) => return read,
         };
@@ -335,23 +368,27 @@ impl<'a> KvTopic<'a> {
 
     /// Asks before a value leaves that says where it was taken. Unless `may_ask`, it refuses.
     pub async fn check_location(&self, write: &Write, may_ask: bool) -> Result<(), Failure> {
-        let Some(value::Inspection { file, is_required }) = &write.to_inspect else {
-            return Ok(());
-        };
-        match self.client.inspect_file(&file.path, false).await {
-            Ok(found) if found.has_location => {}
-            Err(failure) if *is_required => return Err(failure),
-            // The node refuses an empty file too, which is a fine value.
-            _ => return Ok(()),
+        for value::Inspection {
+            file,
+            name,
+            is_required,
+        } in &write.to_inspect
+        {
+            match self.client.inspect_file(&file.path, false).await {
+                Ok(found) if found.has_location => {}
+                Err(failure) if *is_required => return Err(failure),
+                // The node refuses an empty file too, which is a fine value.
+                _ => continue,
+            }
+            let name = quoting::quoted(name);
+            if !may_ask || !attaching::allows_location(&name).await? {
+                return Err(Failure::from(AttachmentProblem::LocationInFile { name }).hint(
+                    "a value is stored byte for byte; add --with-location to store the location too",
+                    "値はそのまま保存されます。撮影場所ごと保存するなら --with-location を付けてください",
+                ));
+            }
         }
-        let name = quoting::quoted(write.entry.key.as_str());
-        if may_ask && attaching::allows_location(&name).await? {
-            return Ok(());
-        }
-        Err(Failure::from(AttachmentProblem::LocationInFile { name }).hint(
-            "a value is stored byte for byte; add --with-location to store the location too",
-            "値はそのまま保存されます。撮影場所ごと保存するなら --with-location を付けてください",
-        ))
+        Ok(())
     }
 
     /// Makes one write.
@@ -420,11 +457,14 @@ impl<'a> KvTopic<'a> {
         form
     }
 
-    /// Lines for the reader, who learns who wrote these.
-    async fn render(&self, entries: &[EntryView]) -> Render<chrono::Local> {
+    /// Lines for the reader, who learns the names of these people.
+    async fn render(
+        &self,
+        authors: impl IntoIterator<Item = &AuthorView>,
+    ) -> Render<chrono::Local> {
         let mut render = self.console.render(self.client.author());
-        for entry in entries {
-            render.seen.name(&entry.author);
+        for author in authors {
+            render.seen.name(author);
         }
         kukuri_terminal::references::mark_names(self.client, &mut render).await;
         render

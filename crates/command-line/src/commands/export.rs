@@ -111,7 +111,7 @@ fn report(
         console.remark(&language::chosen(note));
     }
     if export.missing_files > 0 && options.backup.is_none() {
-        console.remark(&say!(
+        console.advise(&say!(
             "To fetch the missing files for another export (unmute any muted sender first): kukuri file keep TOPIC",
             "足りないファイルを取得してからやり直すには（送った人をミュートしていれば、先に解除してください）: kukuri file keep TOPIC"
         ));

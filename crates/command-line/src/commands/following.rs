@@ -13,14 +13,14 @@ use kukuri_domain::TopicId;
 use kukuri_node::{Client, Code, Failure, client::cursors::Position};
 use kukuri_terminal::{
     console::{Console, aside},
-    language::say,
+    language::{self, say},
     screen::{self, LogScreen},
     stopping::StopGuard,
     text::with_sign,
 };
 use kukuri_wiring::{Access, Need};
 use serde_json::Value;
-use tokio::time::timeout;
+use tokio::time::{sleep, timeout};
 
 use self::{cursor_file::CursorFile, program::Program};
 use crate::{
@@ -33,6 +33,15 @@ pub(super) use recreation::Recreation;
 
 /// How long a program may go on after Ctrl-C or a signal. The node needs the rest of the time to stop.
 const PROGRAM_GRACE: Duration = Duration::from_secs(2);
+
+/// How long a node that ends with its bot may take to deliver what the program has posted: after a failure, and when the
+/// user waits for the end.
+const HAND_OVER_WITHIN: Duration = Duration::from_secs(10);
+const HAND_OVER_BRIEFLY: Duration = Duration::from_secs(1);
+
+/// The pause before a failed program runs again. It doubles with each try, up to the second.
+const RETRY_PAUSE: Duration = Duration::from_secs(1);
+const RETRY_PAUSE_MAX: Duration = Duration::from_secs(30);
 
 /// Why a follower does not go on as it is.
 pub(super) enum Halt {
@@ -99,6 +108,13 @@ pub(super) async fn run<P: Position>(
         };
         if let Some(ended) = ended {
             let finished = outlet.close().await;
+            if outlet.runs_program() && access.own_node().is_some() {
+                let client = access.client();
+                tokio::select! {
+                    () = client.hand_over(HAND_OVER_WITHIN) => {}
+                    () = async { guard.asked().await; sleep(HAND_OVER_BRIEFLY).await } => {}
+                }
+            }
             return ended.and(finished).and(access.close().await);
         }
         // Nobody else would replace the node of another follower.
@@ -158,6 +174,8 @@ async fn asked_to_hand_over(access: &Access) {
 pub(super) struct Outlet<P> {
     pub(super) console: Console,
     program: Option<Program>,
+    /// How often a failed program runs again before its line is skipped. `None` if a failure ends the follower.
+    retries: Option<u32>,
     cursor: Option<CursorFile<P>>,
     /// The position to record if the running program succeeds.
     pending: Option<P>,
@@ -171,6 +189,7 @@ impl<P: Position> Outlet<P> {
         Self {
             console,
             program: None,
+            retries: None,
             cursor: None,
             pending: None,
             warned_of: Rc::default(),
@@ -186,6 +205,7 @@ impl<P: Position> Outlet<P> {
                 .as_deref()
                 .map(CursorFile::lock)
                 .transpose()?,
+            retries: options.retries,
             ..Self::printing(console)
         })
     }
@@ -205,7 +225,7 @@ impl<P: Position> Outlet<P> {
     }
 
     /// The positions of earlier runs, oldest first. `None` at the first start, and without a cursor.
-    pub(super) fn load(&self, topic: &NamedTopic) -> Result<Option<Vec<P>>, Failure> {
+    pub(super) fn load(&self, topic: Option<&NamedTopic>) -> Result<Option<Vec<P>>, Failure> {
         self.cursor
             .as_ref()
             .map_or(Ok(None), |it| it.load(topic, self.console))
@@ -214,7 +234,7 @@ impl<P: Position> Outlet<P> {
     /// Replaces all recorded positions. It must precede the first [`record`](Self::record).
     pub(super) fn save(
         &mut self,
-        topic: &NamedTopic,
+        topic: Option<&NamedTopic>,
         positions: impl Iterator<Item = P>,
     ) -> Result<(), Failure> {
         match &mut self.cursor {
@@ -237,16 +257,37 @@ impl<P: Position> Outlet<P> {
 
     /// Prints a line or runs the program with it, and then records the position. If this is cancelled, the program
     /// runs on until [`finish_earlier`](Self::finish_earlier).
-    pub(super) async fn hand(&mut self, line: &Value, position: Option<P>) -> Result<(), Failure> {
+    pub(super) async fn hand(
+        &mut self,
+        line: &Value,
+        mut position: Option<P>,
+    ) -> Result<(), Failure> {
         let Some(program) = &mut self.program else {
             self.console.json(line)?;
             return position.map_or(Ok(()), |position| self.record(&position));
         };
-        program.start(line)?;
-        self.pending = position;
-        let finished = program.finish().await;
-        let position = self.pending.take();
-        finished?;
+        let mut pause = RETRY_PAUSE;
+        for tries in 0.. {
+            program.start(line)?;
+            self.pending = position;
+            let finished = program.finish().await;
+            position = self.pending.take();
+            let (Err(failure), Some(retries)) = (&finished, self.retries) else {
+                finished?;
+                break;
+            };
+            program.stop().await;
+            if tries == retries {
+                self.console.warn(&say!(
+                    "{why}; kukuri skips it",
+                    "{why}。これは飛ばして先へ進みます",
+                    why = language::chosen(failure.heading())
+                ));
+                break;
+            }
+            sleep(pause).await;
+            pause = RETRY_PAUSE_MAX.min(pause * 2);
+        }
         self.record_durably(position.as_ref())
     }
 

@@ -103,7 +103,8 @@ pub(super) async fn create_if_missing(
         answer["created"] = json!(is_new);
         console.answer(&answer, |_| {
             if is_new {
-                return render::created(&topic);
+                return console
+                    .with_advice(render::created(&topic), &render::how_to_invite(&topic));
             }
             say!(
                 "you have the private topic #{name} already; nothing was changed",
@@ -151,7 +152,12 @@ pub(super) async fn create_from(
         let held = super::talks::list_waiting(client, Some(founded.topic.id)).await;
         waiting::until_own_device_has(access, console, (&founded.topic.named()).into()).await;
         let render = console.render(client.author());
-        console.answer(&founded, |founded| render.founded(founded, &held))?;
+        console.answer(&founded, |founded| {
+            console.with_advice(
+                render.founded(founded, &held),
+                &render::how_to_invite(&founded.topic),
+            )
+        })?;
         switched
     })
     .await
@@ -310,7 +316,7 @@ pub(super) async fn members(args: &ProfileArgs, name: &str) -> Result<(), Failur
             console.remark(&render::locked_out(&render.seen.tell_apart(person)));
         }
         if members.left.len() > members.locked_out.len() {
-            console.remark(&say!(
+            console.advise(&say!(
                 "Somebody who has left can return with a backup. An admin ends that: kukuri topic remove TOPIC PERSON",
                 "退出した人は、バックアップを使って戻れることがあります。管理者が外すと戻れなくなります: kukuri topic remove トピック 相手"
             ));

@@ -51,7 +51,7 @@ async fn list(args: &ProfileArgs) -> Result<(), Failure> {
             None if console.is_json => console.json(&json!({ "topic": null, "posts": [] })),
             None => {
                 let left = client.left_topics().await?;
-                console.remark(&if left.iter().any(|it| it.is_talk && it.name.as_str() == "@me") {
+                console.advise(&if left.iter().any(|it| it.is_talk && it.name.as_str() == "@me") {
                     say!(
                         "you have left your notes; they come back with the next one: kukuri note TEXT",
                         "メモから退出しています。次のメモを書くと元に戻ります: kukuri note TEXT"

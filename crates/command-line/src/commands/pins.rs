@@ -79,7 +79,7 @@ async fn list(args: &ProfileArgs, topic: &TopicRef) -> Result<(), Failure> {
             return console.json(&json!({ "posts": posts }));
         }
         if posts.is_empty() {
-            console.remark(&say!(
+            console.advise(&say!(
                 "nothing is pinned; pin a message: kukuri pin TOPIC ID",
                 "ピン留めはまだありません。メッセージをピン留めするには: kukuri pin TOPIC ID"
             ));

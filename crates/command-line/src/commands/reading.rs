@@ -1,6 +1,7 @@
 //! `kukuri read`, `kukuri search`
 
 mod follow;
+mod follow_all;
 
 use chrono::Local;
 use kukuri_application::views::{CommunityView, FirstLine, PostView};
@@ -19,6 +20,7 @@ use kukuri_terminal::{
 use kukuri_wiring::Need;
 use serde_json::{Value, json};
 
+pub use self::follow_all::follow_all;
 use super::with_client;
 use crate::args::{FollowArgs, ProfileArgs};
 

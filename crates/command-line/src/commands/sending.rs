@@ -329,7 +329,7 @@ impl<'a> Sending<'a> {
             say_clock(self.client, &self.topic, console).await;
             return;
         }
-        console.remark(&stored_here());
+        console.advise(&stored_here());
         let clock = async {
             sleep(CLOCK_EVERY).await;
             while !say_clock(self.client, &self.topic, console).await {

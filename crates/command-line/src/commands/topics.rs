@@ -192,7 +192,9 @@ async fn join(args: &ProfileArgs, topic: &str, is_public: bool, yes: bool) -> Re
         }
         // A node of our own ends with this command.
         let has_node = client.has_node() && access.own_node().is_none();
-        console.answer(&view, |view| render::joined(view, has_node))
+        console.answer(&view, |view| {
+            console.with_advice(render::joined(view), &render::after_joining(view, has_node))
+        })
     })
     .await
 }
@@ -204,7 +206,9 @@ async fn join_with_secret(args: &ProfileArgs, name: &str, file: &Path) -> Result
     with_node(args, async |access, console| {
         let view = access.client().join_with_secret(&name, &secret).await?;
         let has_node = access.own_node().is_none();
-        console.answer(&view, |view| render::joined(view, has_node))
+        console.answer(&view, |view| {
+            console.with_advice(render::joined(view), &render::after_joining(view, has_node))
+        })
     })
     .await
 }

@@ -1,6 +1,7 @@
 //! The waits of a command whose node ends with it.
 //!
-//! Owns how long such a command waits for other members and for mailboxes. Must never wait silently for more than a second.
+//! Owns how long such a command waits for other members and for mailboxes. Must never wait silently on a
+//! terminal for more than a second.
 
 use std::{pin::pin, time::Duration};
 
@@ -30,13 +31,13 @@ const MEMBER_WITHIN: Duration = Duration::from_secs(10);
 /// A longer wait or work shows a line.
 pub const SHOWN_AFTER: Duration = Duration::from_secs(1);
 
-/// Waits for `wait`, and shows `line` if that takes more than a second.
+/// Waits for `wait`, and shows `line` on a terminal if that takes more than a second.
 pub async fn announced<T>(console: Console, line: String, wait: impl Future<Output = T>) -> T {
     let mut wait = pin!(wait);
     if let Ok(done) = timeout(SHOWN_AFTER, &mut wait).await {
         return done;
     }
-    console.remark(&line);
+    console.advise(&line);
     wait.await
 }
 

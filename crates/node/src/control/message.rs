@@ -84,9 +84,9 @@ pub(crate) struct Subscribed {
 
 /// What happened, as a node tells a subscriber.
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) struct NoticeParams {
+pub(crate) struct NoticeParams<Event = NodeEvent> {
     pub(crate) subscription: u64,
-    pub(crate) event: NodeEvent,
+    pub(crate) event: Event,
 }
 
 /// The number that JSON-RPC 2.0 has for an unknown method.
@@ -159,13 +159,13 @@ pub(crate) fn request_line(id: Option<u64>, request: &impl Serialize, scope: Sco
 }
 
 /// What happened, as a line for a subscriber.
-pub(crate) fn notice(params: &NoticeParams) -> String {
+pub(crate) fn notice(params: &NoticeParams<impl Serialize>) -> String {
     // `json!` would build a tree of each event first.
     #[derive(Serialize)]
-    struct Notice<'a> {
+    struct Notice<'a, Event> {
         jsonrpc: &'a str,
         method: &'a str,
-        params: &'a NoticeParams,
+        params: &'a NoticeParams<Event>,
     }
     let notice = Notice {
         jsonrpc: VERSION,

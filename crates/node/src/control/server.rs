@@ -12,7 +12,7 @@ use kukuri_application::{
     catalogue::problems::NodeProblem,
     views::{NamedTopic, NodeEvent, OperationKind, TopicEvent},
 };
-use kukuri_domain::TopicRef;
+use kukuri_domain::{AuthorId, TopicRef};
 use serde_json::{Value, json};
 use tokio::{
     io::{AsyncWriteExt as _, ReadHalf, WriteHalf},
@@ -326,9 +326,13 @@ impl Connection {
                 Feed::One(named, client.subscribe(&topic).await?)
             }
         };
-        let task = self
-            .subscriptions
-            .spawn(forward(feed, known, subscription, self.lines.clone()));
+        let task = self.subscriptions.spawn(forward(
+            feed,
+            known,
+            client.author(),
+            subscription,
+            self.lines.clone(),
+        ));
         self.named.push((subscription, task));
         Ok(Subscribed { subscription })
     }
@@ -386,14 +390,20 @@ impl Feed {
 
 /// Hands events to the client at its own pace: while it does not read, the feed overflows and
 /// tells it to read again.
-async fn forward(mut feed: Feed, known: Known, subscription: u64, lines: mpsc::Sender<String>) {
+async fn forward(
+    mut feed: Feed,
+    known: Known,
+    me: AuthorId,
+    subscription: u64,
+    lines: mpsc::Sender<String>,
+) {
     while let Some(event) = feed.next().await {
         if !known.has(&event.event) {
             continue;
         }
         let notice = notice(&NoticeParams {
             subscription,
-            event,
+            event: event.for_script(me),
         });
         if lines.send(notice).await.is_err() {
             return;
@@ -403,8 +413,6 @@ async fn forward(mut feed: Feed, known: Known, subscription: u64, lines: mpsc::S
 
 #[cfg(test)]
 mod tests {
-    use kukuri_domain::AuthorId;
-
     use super::*;
 
     #[test]

@@ -5,7 +5,6 @@
 //! stand beside it, or other people's text could pass for the program's.
 
 use chrono::TimeZone;
-use data_encoding::BASE64;
 use kukuri_application::views::{EntryView, Outcome};
 use kukuri_domain::{Hlc, UnixMs};
 
@@ -34,7 +33,7 @@ const MILLISECONDS_MAX: u64 = 10_000;
 pub fn entry_written(entry: &EntryView, delivery: Delivery) -> String {
     let key = quoted(entry.key.as_str());
     let revision = entry.revision.short();
-    let what = match bytes_of(entry) {
+    let what = match entry.bytes() {
         Some(_) => say!(
             "{key} is at revision {revision}",
             "{key} はリビジョン {revision} になりました",
@@ -97,7 +96,7 @@ impl<Tz: TimeZone> Render<Tz> {
             Some(at) if is_over => at,
             _ => entry.written_at,
         };
-        let what = match (is_over, bytes_of(entry)) {
+        let what = match (is_over, entry.bytes()) {
             (true, _) => say!(
                 "{key} has expired, written by {name}",
                 "{key} は期限が切れました（書いた人 {name}）",
@@ -159,7 +158,7 @@ impl<Tz: TimeZone> Render<Tz> {
         let room = columns.saturating_sub(48);
         let room = room.clamp(VALUE_COLUMNS_MIN, VALUE_COLUMNS_MAX);
         let shown = text::shortened(&value(won), room);
-        let first = match (won.outcome, bytes_of(won)) {
+        let first = match (won.outcome, won.bytes()) {
             (_, None) => format!("{key} {shown}"),
             (Outcome::Deleted, Some(_)) => {
                 let ended = won.expires_at.map_or(0, |at| now.0.saturating_sub(at.0));
@@ -250,7 +249,7 @@ fn value(entry: &EntryView) -> String {
     if let Some(file) = &entry.file {
         return files::as_value(file);
     }
-    match (&entry.value, bytes_of(entry)) {
+    match (&entry.value, entry.bytes()) {
         (Some(text), _) => in_quotes(text),
         (None, Some(bytes)) => say!(
             "({n} bytes)",
@@ -321,20 +320,6 @@ pub fn imported(written: u64, unchanged: u64, expired: u64) -> String {
         ));
     }
     text
-}
-
-/// The bytes that were written; `None` for a deletion.
-pub fn bytes_of(entry: &EntryView) -> Option<Vec<u8>> {
-    match (&entry.value, &entry.value_base64) {
-        (Some(text), _) => Some(text.clone().into_bytes()),
-        // A form that a newer node might use is better shown as it is than not at all.
-        (None, Some(base64)) => Some(
-            BASE64
-                .decode(base64.as_bytes())
-                .unwrap_or_else(|_| base64.clone().into_bytes()),
-        ),
-        (None, None) => None,
-    }
 }
 
 #[cfg(test)]

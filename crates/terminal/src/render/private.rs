@@ -24,13 +24,19 @@ pub fn created(topic: &TopicView) -> String {
     say!(
         "{topic} is a private topic, and you own it\n\
          Only people whom you invite can find it, read it and write in it.\n\
-         Members can copy what they read, and their database is not encrypted.\n\
-         invite somebody: kukuri topic invite {name}",
+         Members can copy what they read, and their database is not encrypted.",
         "{topic} は非公開トピックで、所有者はあなたです\n\
          見つけて、読んで、書き込めるのは、あなたが招待した人だけです。\n\
-         メンバーは読んだものを写せます。メンバーのデータベースは暗号化されません。\n\
-         招待する: kukuri topic invite {name}",
-        topic = format!("#{}", topic.name),
+         メンバーは読んだものを写せます。メンバーのデータベースは暗号化されません。",
+        topic = format!("#{}", topic.name)
+    )
+}
+
+/// The advice after `kukuri topic create`.
+pub fn how_to_invite(topic: &TopicView) -> String {
+    say!(
+        "invite somebody: kukuri topic invite {name}",
+        "招待する: kukuri topic invite {name}",
         name = argument(&topic.name)
     )
 }

@@ -123,8 +123,17 @@ pub fn up_intro(status: &StatusView) -> String {
 }
 
 /// `kukuri topic join`
-pub fn joined(topic: &TopicView, has_node: bool) -> String {
-    let next = if has_node {
+pub fn joined(topic: &TopicView) -> String {
+    say!(
+        "joined {topic}",
+        "参加しました: {topic}",
+        topic = topic_intro(topic)
+    )
+}
+
+/// The advice after `kukuri topic join`.
+pub fn after_joining(topic: &TopicView, has_node: bool) -> String {
+    if has_node {
         say!(
             "looking for members; see how: kukuri explain {topic}",
             "メンバーを探しています。経過を見るには: kukuri explain {topic}",
@@ -135,13 +144,7 @@ pub fn joined(topic: &TopicView, has_node: bool) -> String {
             "no node is running; the next one looks for members: kukuri up",
             "ノードは動いていません。次に動くノードがメンバーを探します: kukuri up"
         )
-    };
-    say!(
-        "joined {topic}\n{next}",
-        "参加しました: {topic}\n{next}",
-        topic = topic_intro(topic),
-        next = next
-    )
+    }
 }
 
 /// `kukuri status`

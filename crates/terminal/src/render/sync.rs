@@ -108,8 +108,8 @@ pub fn handed_over(handover: &Handover, me: AuthorId) -> String {
     format!("{stored} · {held}")
 }
 
-/// How old the values are that a command reads without a node.
-pub fn sync_age(topic: &TopicName, age_ms: Option<u64>) -> String {
+/// How old the values are that a command reads without a node. If it `advises`, it names the remedy.
+pub fn sync_age(topic: &TopicName, age_ms: Option<u64>, advises: bool) -> String {
     let age = match age_ms {
         Some(ms) => say!(
             "no node is running, and the last sync of {topic} was {time} ago",
@@ -123,6 +123,9 @@ pub fn sync_age(topic: &TopicName, age_ms: Option<u64>) -> String {
             topic = with_sign(topic)
         ),
     };
+    if !advises {
+        return age;
+    }
     say!(
         "{age}; to fetch newer values: kukuri sync {topic}",
         "{age}。新しい値を受け取るには: kukuri sync {topic}",

@@ -46,7 +46,7 @@ pub struct PostFeed<'a> {
 }
 
 impl Client {
-    /// Follows the posts of a topic after a cursor, or without one from now on.
+    /// Follows the posts of a topic after a cursor, or without one those that are written from now on.
     ///
     /// # Errors
     /// Those of [`subscribe`](Self::subscribe) and [`arrivals`](Self::arrivals).
@@ -59,7 +59,7 @@ impl Client {
         let events = self.subscribe(&topic).await?;
         let cursor = match cursor {
             Some(cursor) => cursor,
-            None => self.arrivals(&topic, None, 1).await?.cursor,
+            None => (self.arrivals(&topic, None, 1).await?.cursor).written_since(self.now()),
         };
         Ok(PostFeed {
             client: self,
@@ -146,20 +146,25 @@ impl PostFeed<'_> {
         for ArrivedPost { post, cursor } in page.posts {
             let announced = self.announced.filter(|(id, _)| *id == post.event.id());
             self.is_behind &= announced.is_none();
-            // Without the post's event, infer how it arrived. Only a post that was written here has a `delivery`.
-            let arrival = match announced {
-                Some((_, arrival)) => arrival,
-                None if post.delivery.is_some() => Arrival::Local,
-                None => Arrival::Fetched,
-            };
-            self.cursor = cursor;
-            self.ready
-                .push_back(Followed::Post(Box::new(post), arrival, Some(cursor)));
+            let arrival = announced.map_or_else(|| infer_arrival(&post), |(_, arrival)| arrival);
+            if !cursor.leaves_out(&post, arrival, self.client.now()) {
+                self.cursor = cursor;
+                let item = Followed::Post(Box::new(post), arrival, Some(cursor));
+                self.ready.push_back(item);
+            }
         }
         if self.cursor != page.cursor {
             self.cursor = page.cursor;
             self.ready.push_back(Followed::Skipped(page.cursor));
         }
         Ok(())
+    }
+}
+
+/// How a post has arrived whose event was missed. Only a post that was written here has a `delivery`.
+pub(super) fn infer_arrival(post: &PostView) -> Arrival {
+    match post.delivery {
+        Some(_) => Arrival::Local,
+        None => Arrival::Fetched,
     }
 }

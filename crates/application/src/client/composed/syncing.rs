@@ -9,13 +9,14 @@
 
 use std::time::Duration;
 
+use futures_util::future::join_all;
 use kukuri_domain::{FileId, TopicRef, peer::ConnectionState, words};
 
 use crate::{
     Code, Failure,
     catalogue::causes::Cause,
-    client::Client,
-    views::{AuthorView, MailboxView, SyncView},
+    client::{Client, mailbox},
+    views::{AuthorView, MailboxView, SyncView, TopicView},
 };
 
 /// How long a sync may take.
@@ -202,6 +203,23 @@ impl Client {
         };
         let topics = syncing.await?;
         Ok(Synced { topics, purpose })
+    }
+
+    /// Gives the members who are connected, and the mailboxes, what this device has written. It is for a node that is
+    /// about to stop, and takes at most `within`.
+    pub async fn hand_over(&self, within: Duration) {
+        let topics = self.topics().await.unwrap_or_default();
+        let within_ms = u64::try_from(within.as_millis()).unwrap_or(u64::MAX);
+        let hand = async |topic: &TopicView| {
+            let named = TopicRef::from(&topic.named());
+            // What is not delivered now is stored, and goes with the next node.
+            if topic.neighbours > 0 {
+                let _ = self.sync_topics(Some(named), within_ms, false).await;
+            } else if mailbox::in_use(topic).is_some() {
+                mailbox::flush(self, named, within).await;
+            }
+        };
+        join_all(topics.iter().map(hand)).await;
     }
 
     /// Fetches what a member has, before a write that depends on the stored values. Without patience it asks nobody.

@@ -2,10 +2,12 @@
 
 use std::time::Duration;
 
+use futures_util::future::BoxFuture;
+
 use super::*;
 use crate::{
     catalogue::{Language, Words},
-    client::{Cursor, EntryWatch, Followed, Import, PostFeed, Watched},
+    client::{Cursor, EntryWatch, Followed, Import, InAnyTopic, PostFeed, Watched},
 };
 
 async fn import(client: &Client, json: &str) -> Import {
@@ -69,6 +71,72 @@ async fn a_feed_begins_now_or_behind_its_cursor() {
     let cursor = expect_post(feed.expect("joined"), "first").await;
     let feed = aya.client.follow_posts(name("lobby"), cursor).await;
     expect_post(feed.expect("joined"), "second").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_bot_that_is_let_in_later_gets_no_old_command() {
+    let hub = Hub::new();
+    let [aya, bot, _yui] = three(&hub).await;
+    aya.found_family(&[]).await;
+    aya.post(FAMILY, "reboot").await;
+    let invite = aya.client.invite(name(FAMILY), true, None).await;
+    bot.connect(&hub, &[&aya], false).await;
+    let ticket = invite.expect("invited").ticket;
+    bot.client.accept(&ticket).await.expect("accepted");
+    settle().await;
+    let feed = bot.client.follow_posts(name(FAMILY), None).await;
+    aya.post(FAMILY, "status").await;
+    bot.connect(&hub, &[&aya], true).await;
+    expect_post(feed.expect("joined"), "status").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn one_feed_has_all_topics_also_later_ones_and_goes_on_after_a_restart() {
+    let hub = Hub::new();
+    let [aya, bot, _yui] = three(&hub).await;
+    aya.found_family(&[]).await;
+    aya.post(FAMILY, "old").await;
+    aya.post("lobby", "old").await;
+    settle().await;
+    let mut cursors = bot.client.all_cursors().await.expect("read");
+    let mut take_all = async |story: BoxFuture<'_, ()>| {
+        let following = bot.client.follow_all_posts(&cursors, true).await;
+        let mut feed = following.expect("subscribed");
+        story.await;
+        let mut texts = Vec::new();
+        while let Ok(item) = timeout(Duration::from_secs(60), feed.next_item()).await {
+            let Ok(Some(InAnyTopic::Post(_, post, _, position))) = item else {
+                texts.push("held".to_owned());
+                continue;
+            };
+            texts.push(post.text().to_owned());
+            cursors.record(position);
+        }
+        texts.sort();
+        texts.dedup();
+        texts
+    };
+    let join = async {
+        aya.post("lobby", "a").await;
+        let invite = aya.client.invite(name(FAMILY), true, None).await;
+        let ticket = invite.expect("invited").ticket;
+        bot.client.accept(&ticket).await.expect("accepted");
+        settle().await;
+        aya.post(FAMILY, "b").await;
+        aya.talk(&bot).await;
+        aya.post("@ken", "c").await;
+        bot.talk(&aya).await;
+    };
+    assert_eq!(take_all(Box::pin(join)).await, ["a", "b", "c"]);
+    aya.post("@ken", "d").await;
+    settle().await;
+    assert_eq!(take_all(Box::pin(settle())).await, ["d"]);
+
+    aya.post(FAMILY, "of a thief").await;
+    let recreated = aya.client.remake(name(FAMILY), None, None).await;
+    recreated.expect("recreated");
+    aya.post("lobby", "e").await;
+    assert_eq!(take_all(Box::pin(settle())).await, ["e", "held"]);
 }
 
 #[tokio::test(start_paused = true)]

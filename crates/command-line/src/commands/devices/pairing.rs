@@ -117,7 +117,7 @@ pub(super) async fn add(
         console.answer(&told, |_| render::device_added(peer, name.as_deref(), kind))?;
         say_if_incomplete(is_complete, console);
         if !automatic::is_on(&place) {
-            console.remark(&say!(
+            console.advise(&say!(
                 "make a new backup, which knows both devices: kukuri backup FILE",
                 "両方のデバイスが記録されるよう、バックアップを作り直してください: kukuri backup FILE"
             ));

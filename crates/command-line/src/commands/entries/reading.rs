@@ -14,7 +14,7 @@ use kukuri_node::{
 use kukuri_terminal::{
     language::say,
     quoting::{argument, key_argument},
-    render::{self, LostBy, bytes_of},
+    render::{self, LostBy},
     text,
 };
 use serde_json::{Value, json};
@@ -45,7 +45,7 @@ impl KvTopic<'_> {
             None => self.client.entry(&self.topic, key.clone()).await?,
         };
         if let Some(entry) = found.as_ref().filter(|entry| entry.is_after_removal) {
-            let render = self.render(std::slice::from_ref(entry)).await;
+            let render = self.render([&entry.author]).await;
             self.console.warn(&render.entry_after_removal(entry));
         }
         let won = found.filter(|entry| entry.outcome == Outcome::Won);
@@ -67,7 +67,7 @@ impl KvTopic<'_> {
                     .await?
             }
         };
-        let found = found.filter(|entry| bytes_of(entry).is_some());
+        let found = found.filter(|entry| entry.bytes().is_some());
         found.ok_or_else(|| {
             let name = key.as_str().escape_debug();
             let message = words!(
@@ -124,7 +124,7 @@ impl KvTopic<'_> {
     fn print_value(&self, entry: &EntryView, is_line: bool) -> Result<(), Failure> {
         let key = &entry.key;
         let console = self.console;
-        let mut bytes = bytes_of(entry).unwrap_or_default();
+        let mut bytes = entry.bytes().unwrap_or_default();
         if !console.is_terminal {
             if is_line {
                 bytes.push(b'\n');
@@ -189,7 +189,7 @@ impl KvTopic<'_> {
             console.remark(&what);
             return Ok(());
         }
-        let render = self.render(&page.entries).await;
+        let render = self.render(page.entries.iter().map(|it| &it.author)).await;
         let now = self.client.now();
         console.text(&render.entries(&page.entries, now, console.columns()))?;
         let mut looks = Looks::default();
@@ -234,7 +234,7 @@ impl KvTopic<'_> {
         if self.console.is_json {
             return self.json_of_writes(&key, "history", &writes, |_| json!({}));
         }
-        let render = self.render(&writes).await;
+        let render = self.render(writes.iter().map(|it| &it.author)).await;
         let columns = self.console.columns();
         self.console.text(&render.entry_history(&writes, columns))
     }
@@ -256,7 +256,7 @@ impl KvTopic<'_> {
             .iter()
             .map(|entry| (entry, LostBy::of(won, entry)))
             .collect();
-        let render = self.render(&writes).await;
+        let render = self.render(writes.iter().map(|it| &it.author)).await;
         let now = self.client.now();
         self.console
             .text(&render.entry_why(won, &lost, now, self.console.columns()))

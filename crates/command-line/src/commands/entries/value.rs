@@ -11,16 +11,19 @@ use std::{
 
 use kukuri_application::catalogue::Words;
 use kukuri_domain::{
-    EntryKey, EntryValue,
+    EntryKey, EntryValue, FileId,
     file::{MediaType, safe_name},
     limits::{ENTRY_VALUE_BYTES_MAX, FILE_BYTES_MAX},
     words,
 };
-use kukuri_node::{Code, Failure, client::EntryWrite};
+use kukuri_node::{Code, Failure, client::EntryWrite, home::in_home_folder};
 use kukuri_terminal::{
     console, files, input, keyboard::END_OF_INPUT, language::say, stopping::StopGuard,
 };
-use kukuri_wiring::user_file;
+use kukuri_wiring::{
+    mirror::{PackedFolder, pack_folder},
+    user_file,
+};
 use tempfile::TempDir;
 
 use super::key_of;
@@ -37,8 +40,8 @@ pub struct Write {
     pub entry: EntryWrite,
     /// The file, if the value is too large for an entry.
     pub file: Option<LargeValue>,
-    /// The search for a location that comes before the write.
-    pub to_inspect: Option<Inspection>,
+    /// The searches for a location that come before the write.
+    pub to_inspect: Vec<Inspection>,
 }
 
 /// A search for a location in a value.
@@ -46,6 +49,8 @@ pub struct Write {
 pub struct Inspection {
     /// A file with the value, however small it is.
     pub file: LargeValue,
+    /// What the user calls it.
+    pub name: String,
     /// Whether the write must fail if the node cannot search the file.
     pub is_required: bool,
 }
@@ -55,7 +60,7 @@ impl From<EntryWrite> for Write {
         Self {
             entry,
             file: None,
-            to_inspect: None,
+            to_inspect: Vec::new(),
         }
     }
 }
@@ -71,14 +76,22 @@ pub struct LargeValue {
     _spool: Option<TempDir>,
 }
 
+impl LargeValue {
+    fn in_place(path: String, bytes: u64) -> Self {
+        Self {
+            path,
+            bytes,
+            _spool: None,
+        }
+    }
+}
+
 /// The write that a command line asks for.
 ///
 /// # Errors
 /// [`Failure`] if key or value are not possible, or the file cannot be read.
 pub async fn write_of(args: &ProfileArgs, put: &PutArgs) -> Result<Write, Failure> {
-    let mut entry = EntryWrite::new(key_of(&put.key)?, None);
-    entry.only_if.clone_from(&put.if_revision);
-    entry.ttl_ms = put.ttl;
+    let mut entry = entry_of(put)?;
     let source = match (&put.file, put.value.as_deref()) {
         (Some(path), _) if path.as_os_str() != "-" => of_file(args, &entry.key, path).await?,
         (None, Some(value)) if value != "-" => Source::Bytes(value.as_bytes().to_vec()),
@@ -99,7 +112,47 @@ pub async fn write_of(args: &ProfileArgs, put: &PutArgs) -> Result<Write, Failur
     Ok(Write {
         entry,
         file,
-        to_inspect,
+        to_inspect: Vec::from_iter(to_inspect),
+    })
+}
+
+/// The write that stores a folder, and the id of its archive.
+///
+/// # Errors
+/// [`Failure`] if the key is not possible, and those of [`pack_folder`].
+pub async fn folder_write_of(
+    args: &ProfileArgs,
+    put: &PutArgs,
+    folder: &Path,
+) -> Result<(Write, FileId), Failure> {
+    let entry = entry_of(put)?;
+    let (spool, _) = Spool::create(args, "folder.tar")?;
+    let (folder, to) = (in_home_folder(folder), spool.path.clone());
+    let packing = tokio::task::spawn_blocking(move || pack_folder(&folder, &to));
+    let packing = async { packing.await.map_err(Failure::unexpected)? };
+    let PackedFolder { id, media } = unless_interrupted(&StopGuard::watch()?, packing).await?;
+    let to_inspect = media.iter().filter(|_| !put.with_location).map(|path| {
+        let path = path.to_string_lossy().into_owned();
+        Inspection {
+            name: path.clone(),
+            file: LargeValue::in_place(path, 0),
+            is_required: false,
+        }
+    });
+    let write = Write {
+        entry,
+        file: Some(spool.finish(id.size())?),
+        to_inspect: to_inspect.collect(),
+    };
+    Ok((write, id))
+}
+
+/// The write without its value.
+fn entry_of(put: &PutArgs) -> Result<EntryWrite, Failure> {
+    Ok(EntryWrite {
+        only_if: put.if_revision.clone(),
+        ttl_ms: put.ttl,
+        ..EntryWrite::new(key_of(&put.key)?, None)
     })
 }
 
@@ -113,11 +166,7 @@ fn locate(
     put: &PutArgs,
     source: &Source,
 ) -> Result<Option<Inspection>, Failure> {
-    let in_place = |path, bytes| LargeValue {
-        path,
-        bytes,
-        _spool: None,
-    };
+    let in_place = LargeValue::in_place;
     let (file, is_required) = match source {
         Source::File(file) => (Some(in_place(file.path.clone(), file.bytes)), true),
         Source::Bytes(bytes)
@@ -135,7 +184,11 @@ fn locate(
             (path.map(|path| in_place(path, bytes.len() as u64)), false)
         }
     };
-    Ok(file.map(|file| Inspection { file, is_required }))
+    Ok(file.map(|file| Inspection {
+        file,
+        name: put.key.clone(),
+        is_required,
+    }))
 }
 
 /// There is a key and nothing for it.
@@ -156,11 +209,8 @@ async fn of_file(args: &ProfileArgs, key: &EntryKey, path: &Path) -> Result<Sour
     let file = File::open(path).map_err(|error| not_read(&name, &error))?;
     let found = file.metadata().map_err(|error| not_read(&name, &error))?;
     if found.is_file() && found.len() > ENTRY_VALUE_BYTES_MAX as u64 {
-        return Ok(Source::File(LargeValue {
-            path: files::path_for_node(path)?,
-            bytes: found.len(),
-            _spool: None,
-        }));
+        let path = files::path_for_node(path)?;
+        return Ok(Source::File(LargeValue::in_place(path, found.len())));
     }
     read(args, key, file, &name).await
 }

@@ -75,7 +75,7 @@ impl KvTopic<'_> {
             Some(watch) => watch,
             None => {
                 let mut new = EntryWatch::new(wanted.prefix.clone());
-                let saved = outlet.load(&self.topic)?;
+                let saved = outlet.load(Some(&self.topic))?;
                 is_first = saved.is_none();
                 saved.into_iter().flatten().for_each(|it| new.record(it));
                 // A first start that fails must leave no cursor, which would count the failing writes as handled.
@@ -87,7 +87,7 @@ impl KvTopic<'_> {
                         .skip_present_entries(&self.topic, &mut new)
                         .await?;
                 }
-                outlet.save(&self.topic, new.positions())?;
+                outlet.save(Some(&self.topic), new.positions())?;
                 watch.insert(new)
             }
         };
@@ -115,12 +115,12 @@ impl KvTopic<'_> {
         recreation: &Recreation<'_>,
         outlet: &mut Outlet<EntryPosition>,
     ) -> Result<Infallible, Halt> {
-        let mut render = self.render(&[]).await;
+        let mut render = self.render([]).await;
         while let Some(item) = changes.next_item().await? {
             match item {
                 Watched::Change(entry, position) => {
                     if outlet.is_due_for_saving() {
-                        outlet.save(&self.topic, changes.watch().positions())?;
+                        outlet.save(Some(&self.topic), changes.watch().positions())?;
                     }
                     recreation.hold_program().await?;
                     self.hand_change(*entry, *position, outlet, &mut render)
@@ -175,14 +175,8 @@ impl KvTopic<'_> {
         render: &mut Render<chrono::Local>,
     ) -> Result<(), Failure> {
         if outlet.takes_json() {
-            let id = entry.revision;
-            let is_own = entry.author.pubkey == self.client.author();
-            let mut line = json!(NodeEvent::of(
-                self.topic.clone(),
-                TopicEvent::Entry { entry }
-            ));
-            line["id"] = json!(id);
-            line["is_own"] = json!(is_own);
+            let event = NodeEvent::of(self.topic.clone(), TopicEvent::Entry { entry });
+            let line = json!(event.for_script(self.client.author()));
             return outlet.hand(&line, Some(position)).await;
         }
         render.seen.name(&entry.author);

@@ -82,7 +82,7 @@ impl<P: Position> CursorFile<P> {
     /// The positions, oldest first; `None` if the file is missing or empty.
     pub(super) fn load(
         &self,
-        topic: &NamedTopic,
+        topic: Option<&NamedTopic>,
         console: Console,
     ) -> Result<Option<Vec<P>>, Failure> {
         let bytes =
@@ -109,7 +109,7 @@ impl<P: Position> CursorFile<P> {
     /// Replaces the file, as a whole or not at all.
     pub(super) fn save(
         &mut self,
-        topic: &NamedTopic,
+        topic: Option<&NamedTopic>,
         positions: impl Iterator<Item = P>,
     ) -> Result<(), Failure> {
         let text = cursors::encode(topic, positions);

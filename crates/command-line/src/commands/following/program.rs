@@ -94,8 +94,8 @@ impl Program {
             "{path} が {id} の処理に失敗しました（{status}）"
         );
         Err(Failure::new(Code::Refused, message).hint(
-            "with --cursor, the next start tries it again; to skip one, let the program exit with 0",
-            "--cursor があれば、次回の起動時にやり直します。飛ばすには、プログラムを終了コード 0 で終えてください",
+            "with --cursor, the next start tries it again; to skip such a one, add --retries N",
+            "--cursor があれば、次回の起動時にやり直します。飛ばすには、--retries N を付けてください",
         ))
     }
 

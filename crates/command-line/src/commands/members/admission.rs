@@ -58,7 +58,7 @@ pub async fn wait_to_be_let_in(
             return Err(still_waiting(client, &view).await);
         }
         if !std::mem::replace(&mut is_told, true) {
-            console.remark(&waiting::asking_to_be_let_in());
+            console.advise(&waiting::asking_to_be_let_in());
         }
         let changed = async {
             while let Some(event) = events.next().await {

@@ -17,7 +17,7 @@ use kukuri_terminal::{
 };
 use serde_json::{Value, json};
 
-use super::{ReadOptions, Shown, cut_long, show_begin, show_first_messages, show_page, with_text};
+use super::{ReadOptions, Shown, cut_long, show_begin, show_first_messages, show_page};
 use crate::{
     args::ProfileArgs,
     commands::following::{self, Halt, Outlet, Recreation},
@@ -132,13 +132,23 @@ impl Follower<'_> {
 
     /// Takes the cursor of the last run, or else that of this moment.
     async fn set_cursor(&mut self) -> Result<(), Failure> {
-        let saved = self.outlet.load(&self.topic)?.unwrap_or_default().pop();
+        let saved = self
+            .outlet
+            .load(Some(&self.topic))?
+            .unwrap_or_default()
+            .pop();
         let now = self
             .client
             .arrivals(&self.state.query.topic, None, 1)
             .await?;
-        let cursor = saved.unwrap_or(now.cursor);
-        self.outlet.save(&self.topic, [cursor].into_iter())?;
+        // A person who has just joined wants to see the history arrive, but a bot must not obey it.
+        let first = if self.options.following.is_given() {
+            now.cursor.written_since(self.client.now())
+        } else {
+            now.cursor
+        };
+        let cursor = saved.unwrap_or(first);
+        self.outlet.save(Some(&self.topic), [cursor].into_iter())?;
         self.state.cursor = Some(cursor);
         Ok(())
     }
@@ -163,7 +173,8 @@ impl Follower<'_> {
             for post in page.earlier.iter().chain(page.posts.iter().rev()) {
                 if self.is_wanted(post) {
                     self.recreation.hold_program().await?;
-                    self.outlet.hand(&self.line_of(post), None).await?;
+                    let line = self.line_of(post, None);
+                    self.outlet.hand(&line, None).await?;
                     self.state.shown.ids.push(post.event.id());
                 }
             }
@@ -195,7 +206,7 @@ impl Follower<'_> {
     fn move_to(&mut self, cursor: Cursor) -> Result<(), Failure> {
         self.state.cursor = Some(cursor);
         if self.outlet.is_due_for_saving() {
-            self.outlet.save(&self.topic, [cursor].into_iter())?;
+            self.outlet.save(Some(&self.topic), [cursor].into_iter())?;
         }
         Ok(())
     }
@@ -210,8 +221,7 @@ impl Follower<'_> {
         self.recreation.hold_program().await?;
         let is_wanted = self.is_wanted(post);
         if is_wanted && self.outlet.takes_json() {
-            let mut line = self.line_of(post);
-            line["arrival"] = json!(arrival);
+            let line = self.line_of(post, Some(arrival));
             return Ok(self.outlet.hand(&line, cursor).await?);
         }
         if is_wanted && !self.state.shown.first_messages.has_printed(post) {
@@ -223,23 +233,25 @@ impl Follower<'_> {
     }
 
     fn is_wanted(&self, post: &PostView) -> bool {
-        let is_hidden = post.hidden_by.is_some() && self.options.scope == Scope::Circle;
-        let is_visible = post.deleted_at.is_none() && !is_hidden;
         // A post from before a move may be one that was held back.
-        let may_run = is_visible && post.earlier_topic_id.is_none();
+        let may_run = is_shown(post, self.options.scope) && post.earlier_topic_id.is_none();
         let author = self.state.query.author;
         author.is_none_or(|author| author == post.author.pubkey)
             && (may_run || !self.outlet.runs_program())
             && !self.state.shown.ids.contains(&post.event.id())
     }
 
-    fn line_of(&self, post: &PostView) -> Value {
-        let mut line = with_text(post);
-        line["type"] = json!("post");
-        line["topic"] = json!(self.topic.name);
-        line["topic_id"] = json!(self.topic.id);
-        line["id"] = json!(post.event.id());
-        line["is_own"] = json!(post.author.pubkey == self.client.author() && !post.is_doubtful);
+    /// A post of the first page has no `arrival`.
+    fn line_of(&self, post: &PostView, arrival: Option<Arrival>) -> Value {
+        let event = TopicEvent::Post {
+            post: post.clone(),
+            arrival: arrival.unwrap_or(Arrival::Fetched),
+        };
+        let event = NodeEvent::of(self.topic.clone(), event);
+        let mut line = json!(event.for_script(self.client.author()));
+        if let (None, Some(fields)) = (arrival, line.as_object_mut()) {
+            fields.remove("arrival");
+        }
         line
     }
 
@@ -272,4 +284,9 @@ impl Follower<'_> {
         let State { shown, query, .. } = &mut *self.state;
         shown.mark_read(self.client, &query.topic).await
     }
+}
+
+/// Whether a person would see the text of a post.
+pub(super) fn is_shown(post: &PostView, scope: Scope) -> bool {
+    post.deleted_at.is_none() && (post.hidden_by.is_none() || scope == Scope::Plain)
 }

@@ -21,7 +21,7 @@ use crate::{
         context::{Local, PAGE_POSTS_MAX, Stored},
         lookup::scope::{Scope, Source},
     },
-    views::PostView,
+    views::{Arrival, PostView},
 };
 
 /// A position in the order in which this device received the posts of a topic.
@@ -35,9 +35,37 @@ pub struct Cursor {
     reached_at: UnixMs,
     /// The position in the previous source. The new source may have copies of posts that the reader got there.
     earlier: Option<EarlierPosition>,
+    /// When a bot first started. It takes no post that was written before.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    since: Option<UnixMs>,
 }
 
 impl Cursor {
+    /// The position before all posts of a topic, for a bot that first started at `since`.
+    pub(crate) fn before_all(topic: TopicId, since: UnixMs) -> Self {
+        Self {
+            source: topic,
+            arrival: 0,
+            reached_at: since,
+            earlier: None,
+            since: Some(since),
+        }
+    }
+
+    /// Makes a feed leave out the posts that were written before this time, such as the history that a new member gets.
+    #[must_use]
+    pub fn written_since(self, since: UnixMs) -> Self {
+        let since = Some(since);
+        Self { since, ..self }
+    }
+
+    /// Whether a post is too old for the reader. One that arrives live is new, whatever its writer's clock says. A start
+    /// that lies in the future comes from a wrong clock, and must not silence a bot.
+    pub(crate) fn leaves_out(&self, post: &PostView, arrival: Arrival, now: UnixMs) -> bool {
+        let since = self.since.filter(|since| !since.is_ahead_of(now));
+        arrival != Arrival::Live && since.is_some_and(|since| post.event.order().at() < since)
+    }
+
     /// Returns the cursor at another arrival number. `reached_at` changes only if the position does.
     fn moved_to(self, arrival: u64, now: UnixMs) -> Self {
         if arrival == self.arrival {
@@ -138,6 +166,7 @@ impl Stored {
                 arrival: u64::MAX,
                 reached_at: self.now(),
                 earlier: None,
+                since: None,
             });
         };
         if cursor.source != shown {
