@@ -1,12 +1,12 @@
 //! The subscribers of one topic.
 //!
-//! Their channel takes a megabyte, and a node may be in hundreds of topics that have no subscriber. So the channel
+//! Their channel takes megabytes, and a node may be in hundreds of topics that have no subscriber. So the channel
 //! exists only while somebody subscribes. A subscriber must never keep a topic from ending: when the topic is left,
 //! every subscription ends.
 
 use std::sync::{Mutex, PoisonError};
 
-use tokio::sync::broadcast;
+use tokio::sync::{broadcast, watch};
 
 use crate::views::TopicEvent;
 
@@ -14,19 +14,29 @@ use crate::views::TopicEvent;
 const SUBSCRIBER_CAPACITY: usize = 4_096;
 
 #[derive(Debug, Default)]
-pub(super) struct Listeners(Mutex<Option<broadcast::Sender<TopicEvent>>>);
+pub(super) struct Listeners {
+    channel: Mutex<Option<broadcast::Sender<TopicEvent>>>,
+    /// For those who only need to know that something has happened.
+    wakes: watch::Sender<()>,
+}
 
 impl Listeners {
     /// Subscribes to the topic's events, and creates the channel if there is none.
     pub(super) fn subscribe(&self) -> broadcast::Receiver<TopicEvent> {
-        let mut channel = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut channel = self.channel.lock().unwrap_or_else(PoisonError::into_inner);
         let sender = channel.get_or_insert_with(|| broadcast::channel(SUBSCRIBER_CAPACITY).0);
         sender.subscribe()
     }
 
+    /// Counts as a subscriber, but learns only that there was an event. That takes next to no memory.
+    pub(super) fn watch(&self) -> watch::Receiver<()> {
+        self.wakes.subscribe()
+    }
+
     /// Sends an event to the subscribers. Drops the channel if none is left.
     pub(super) fn notify(&self, event: TopicEvent) {
-        let mut channel = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        self.wakes.send_replace(());
+        let mut channel = self.channel.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(sender) = channel.as_ref()
             && sender.send(event).is_err()
         {
@@ -36,14 +46,14 @@ impl Listeners {
 
     /// Whether the topic has a subscriber. Drops the channel if it has none.
     pub(super) fn are_there(&self) -> bool {
-        let mut channel = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut channel = self.channel.lock().unwrap_or_else(PoisonError::into_inner);
         let are_there = channel
             .as_ref()
             .is_some_and(|sender| sender.receiver_count() > 0);
         if !are_there {
             *channel = None;
         }
-        are_there
+        are_there || !self.wakes.is_closed()
     }
 }
 
@@ -54,7 +64,7 @@ mod tests {
     #[test]
     fn there_is_a_channel_only_while_somebody_listens() {
         let listeners = Listeners::default();
-        let has_channel = || listeners.0.lock().expect("nobody panics").is_some();
+        let has_channel = || listeners.channel.lock().expect("nobody panics").is_some();
         listeners.notify(TopicEvent::TopicJoined);
         assert!(!has_channel(), "nobody listens");
 
@@ -68,6 +78,17 @@ mod tests {
         drop(first);
         assert!(!listeners.are_there());
         assert!(!has_channel(), "the last one has gone");
+    }
+
+    #[test]
+    fn a_watcher_counts_and_is_woken_without_a_channel() {
+        let listeners = Listeners::default();
+        let watcher = listeners.watch();
+        listeners.notify(TopicEvent::TopicJoined);
+        assert!(listeners.are_there() && watcher.has_changed().expect("it is open"));
+        assert!(listeners.channel.lock().expect("nobody panics").is_none());
+        drop(watcher);
+        assert!(!listeners.are_there());
     }
 
     #[test]

@@ -528,6 +528,13 @@ impl TopicHandle {
         }
     }
 
+    /// Like [`subscribe`](Self::subscribe), for a caller that only has to wake at each event.
+    pub(crate) fn watch(&self) -> tokio::sync::watch::Receiver<()> {
+        let wakes = self.listeners.upgrade().unwrap_or_default().watch();
+        self.look_at();
+        wakes
+    }
+
     /// Lists the neighbours, which are the peers that this node is directly connected to in the topic.
     ///
     /// # Errors

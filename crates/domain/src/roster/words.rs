@@ -5,7 +5,7 @@
 
 use std::{fmt, sync::LazyLock};
 
-use argon2::{Algorithm, Argon2, Params, Version};
+use argon2::{Algorithm, Argon2, Block, Params, Version};
 use unicode_normalization::UnicodeNormalization as _;
 
 use super::InviteKey;
@@ -52,8 +52,11 @@ impl SafetyWords {
 pub(super) fn hash_slowly(input: &[u8], salt: &[u8], hash: &mut [u8]) {
     let params = Params::new(MEMORY_KIB, PASSES, 1, Some(hash.len()));
     let params = params.expect("the numbers are within the limits of Argon2");
+    // glibc gives a block back to the system for certain only if it has more than 32 MiB. The rest is never touched.
+    let mut memory = Vec::with_capacity((33 << 20) / Block::SIZE);
+    memory.resize(params.block_count(), Block::new());
     Argon2::new(Algorithm::Argon2id, Version::V0x13, params)
-        .hash_password_into(input, salt, hash)
+        .hash_password_into_with_memory(input, salt, hash, &mut memory)
         .expect("the lengths are within the limits of Argon2");
 }
 

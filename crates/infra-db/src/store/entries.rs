@@ -21,13 +21,14 @@ use crate::{
 /// An upper bound for all keys, since the byte 0xff does not occur in UTF-8.
 const END: &[u8] = &[0xff];
 
+/// SQLite seeks by only one lower bound, so the prefix and the last key of the page before must make one.
 pub(super) const PAGE: &str = "
     SELECT e.*, o.sent_to, o.held_by
     FROM entries n INDEXED BY entries_with_value
     CROSS JOIN events e ON e.id = n.id
     LEFT JOIN own_events o
         ON o.topic = n.topic AND o.created_at = e.created_at AND o.ms = e.ms AND o.id = e.id
-    WHERE n.topic = ?1 AND n.is_deleted = 0 AND n.key >= ?2 AND n.key < ?3 AND n.key > ?4
+    WHERE n.topic = ?1 AND n.is_deleted = 0 AND n.key >= max(?2, ?4) AND n.key < ?3 AND n.key != ?4
         AND (n.expires_at IS NULL OR n.expires_at > ?5)
     ORDER BY n.key
     LIMIT ?6";
@@ -38,7 +39,7 @@ pub(super) const WINNERS: &str = "
     CROSS JOIN events e ON e.id = n.id
     LEFT JOIN own_events o
         ON o.topic = n.topic AND o.created_at = e.created_at AND o.ms = e.ms AND o.id = e.id
-    WHERE n.topic = ?1 AND n.key >= ?2 AND n.key < ?3 AND n.key > ?4
+    WHERE n.topic = ?1 AND n.key >= max(?2, ?4) AND n.key < ?3 AND n.key != ?4
     ORDER BY n.key
     LIMIT ?5";
 

@@ -310,7 +310,7 @@ async fn exchange(
     best: &mut Comparison,
 ) -> Result<(), StoreError> {
     // While the topic has a subscriber, it searches for members more often and with priority.
-    let mut events = topic.subscribe();
+    let mut events = topic.watch();
     let mut pause = PAUSE;
     let mut old_events = topic.count_written_before(began).await?;
     let mut least_gaps = BTreeMap::<PeerId, u64>::new();
@@ -318,8 +318,8 @@ async fn exchange(
     let mut lasting = BTreeMap::<PeerId, BTreeSet<EventId>>::new();
     while let Some(members) = connected_members(topic).await {
         if members.is_empty() {
-            // An event, a lag and a timeout all mean the same: check again for members.
-            let _ = timeout(PAUSE_MAX, events.recv()).await;
+            // An event and a timeout both mean the same: check again for members.
+            let _ = timeout(PAUSE_MAX, events.changed()).await;
             continue;
         }
         let count = topic.count_written_before(began).await?;
