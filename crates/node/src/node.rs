@@ -146,6 +146,13 @@ impl Node {
         }
     }
 
+    /// Waits until no other process uses the node. Cancel-safe.
+    pub async fn until_unused(&self) {
+        if let Some(control) = &self.control {
+            control.until_unused().await;
+        }
+    }
+
     /// The API of this node.
     pub fn client(&self) -> Client {
         self.client.clone()

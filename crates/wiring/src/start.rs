@@ -515,6 +515,11 @@ impl Running {
         self.node.asked_to_hand_over().await;
     }
 
+    /// Waits until no other process uses the node. Cancel-safe.
+    pub async fn until_unused(&self) {
+        self.node.until_unused().await;
+    }
+
     /// What the node has counted on the DHT; zeros without one.
     pub fn dht_figures(&self) -> DhtFigures {
         let figures = self.meters.dht.as_ref().map(|dht| {

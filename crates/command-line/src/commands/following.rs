@@ -34,8 +34,8 @@ pub(super) use recreation::Recreation;
 /// How long a program may go on after Ctrl-C or a signal. The node needs the rest of the time to stop.
 const PROGRAM_GRACE: Duration = Duration::from_secs(2);
 
-/// How long a node that ends with its bot may take to deliver what the program has posted: after a failure, and when the
-/// user waits for the end.
+/// How long a node that ends with its follower may take to deliver what the program has posted, and to finish the work
+/// of other commands: after a failure, and when the user waits for the end.
 const HAND_OVER_WITHIN: Duration = Duration::from_secs(10);
 const HAND_OVER_BRIEFLY: Duration = Duration::from_secs(1);
 
@@ -108,10 +108,21 @@ pub(super) async fn run<P: Position>(
         };
         if let Some(ended) = ended {
             let finished = outlet.close().await;
-            if outlet.runs_program() && access.own_node().is_some() {
-                let client = access.client();
+            if let Some(node) = access.own_node() {
+                let finishing = async {
+                    if outlet.runs_program() {
+                        access.client().hand_over(HAND_OVER_WITHIN).await;
+                    }
+                    // Another command may be at work in this node, such as the one that has left the topic.
+                    if ended
+                        .as_ref()
+                        .is_err_and(|it| !matches!(it.code, Code::Interrupted | Code::OutputGone))
+                    {
+                        node.until_unused().await;
+                    }
+                };
                 tokio::select! {
-                    () = client.hand_over(HAND_OVER_WITHIN) => {}
+                    _ = timeout(HAND_OVER_WITHIN, Box::pin(finishing)) => {}
                     () = async { guard.asked().await; sleep(HAND_OVER_BRIEFLY).await } => {}
                 }
             }

@@ -16,7 +16,7 @@ use kukuri_domain::{AuthorId, TopicRef};
 use serde_json::{Value, json};
 use tokio::{
     io::{AsyncWriteExt as _, ReadHalf, WriteHalf},
-    sync::{Semaphore, mpsc},
+    sync::{mpsc, watch},
     task::{AbortHandle, JoinSet},
     time::timeout,
 };
@@ -58,6 +58,8 @@ pub struct ControlServer {
     socket: SocketPath,
     cancel: CancellationToken,
     hand_over: CancellationToken,
+    /// Has a receiver for each connected client.
+    clients: watch::Sender<()>,
     tasks: JoinSet<()>,
 }
 
@@ -85,17 +87,20 @@ impl ControlServer {
         });
         let mut tasks = JoinSet::new();
         let hand_over = CancellationToken::new();
+        let clients = watch::Sender::new(());
         tasks.spawn(accept(
             listener,
             client,
             greeting,
             hand_over.clone(),
+            clients.clone(),
             cancel.clone(),
         ));
         Ok(Self {
             socket,
             cancel,
             hand_over,
+            clients,
             tasks,
         })
     }
@@ -110,6 +115,11 @@ impl ControlServer {
         self.hand_over.cancelled().await;
     }
 
+    /// Waits until no client is connected. Cancel-safe.
+    pub async fn until_unused(&self) {
+        self.clients.closed().await;
+    }
+
     /// Takes no more requests and closes every connection.
     pub async fn shutdown(mut self) {
         self.cancel.cancel();
@@ -122,9 +132,9 @@ async fn accept(
     client: Client,
     greeting: Arc<Hello>,
     hand_over: CancellationToken,
+    clients: watch::Sender<()>,
     cancel: CancellationToken,
 ) {
-    let room = Arc::new(Semaphore::new(CLIENTS_MAX));
     let mut connections = JoinSet::new();
     loop {
         let stream = tokio::select! {
@@ -140,14 +150,15 @@ async fn accept(
                 }
             },
         };
-        let Ok(permit) = room.clone().try_acquire_owned() else {
+        if clients.receiver_count() >= CLIENTS_MAX {
             connections.spawn(refuse(stream));
             continue;
-        };
+        }
+        let counted = clients.subscribe();
         let connection = serve(stream, client.clone(), greeting.clone(), hand_over.clone());
         connections.spawn(async move {
             connection.await;
-            drop(permit);
+            drop(counted);
         });
     }
     connections.shutdown().await;
