@@ -12,13 +12,21 @@ use kukuri_domain::{
     mailbox::{Contents, ParcelLabel, RelayUrl, Tweak},
 };
 use kukuri_protocol::mailbox::{ANSWER_MS, Trial, UnsealedParcel};
-use tokio::time::{sleep, timeout};
+use tokio::{
+    sync::Notify,
+    time::{sleep, timeout},
+};
 
 use super::{Mailboxes, parcels::seal_parcel};
-use crate::{Failure, ports::RelayError};
+use crate::{
+    Failure,
+    ports::{RelayConnection, RelayError, ToRelay},
+};
 
 /// The pause before a relay gets its second chance.
 const PAUSE: Duration = Duration::from_secs(2);
+
+const ANSWER: Duration = Duration::from_millis(ANSWER_MS);
 
 impl Mailboxes {
     /// Returns why a relay is unfit, or `None` if it passes. After an outage or a rate limit, it tries once more,
@@ -74,27 +82,48 @@ impl Mailboxes {
         url: &RelayUrl,
         parcels: &[SignedEvent; 2],
     ) -> Result<(), RelayError> {
-        let now_ms = || self.ports.clock.now().mono_ms;
-        for begin in [Trial::writing, Trial::reading] {
-            let dialling = timeout(
-                Duration::from_millis(ANSWER_MS),
-                self.services.relays.connect(url),
-            );
-            let mut connection = dialling.await.unwrap_or(Err(RelayError::Silent))?;
-            let mut trial = begin(parcels, now_ms());
-            while !trial.is_done() {
-                let patience = Duration::from_millis(trial.wakes_at_ms().saturating_sub(now_ms()));
-                for message in trial.take_messages() {
-                    let sending =
-                        timeout(Duration::from_millis(ANSWER_MS), connection.send(message));
-                    sending.await.unwrap_or(Err(RelayError::Silent))?;
-                }
-                let message = timeout(patience, connection.receive())
-                    .await
-                    .ok()
-                    .transpose()?;
-                trial.handle(message, now_ms())?;
+        // The second connection opens beside the small write. Beside the large one, it could be cut for its silence.
+        let is_nearly_written = Notify::new();
+        let on_send = |message: &ToRelay| {
+            if matches!(message, ToRelay::Event(event) if *event == parcels[1]) {
+                is_nearly_written.notify_one();
             }
+        };
+        let writing = async {
+            let first = self.dial_for_trial(url).await?;
+            let trial = Trial::writing(parcels, self.ports.clock.now().mono_ms);
+            self.converse(first, trial, on_send).await
+        };
+        let dialling = async {
+            is_nearly_written.notified().await;
+            self.dial_for_trial(url).await
+        };
+        let ((), second) = tokio::try_join!(biased; Box::pin(writing), dialling)?;
+        let trial = Trial::reading(parcels, self.ports.clock.now().mono_ms);
+        self.converse(second, trial, |_| {}).await
+    }
+
+    async fn dial_for_trial(&self, url: &RelayUrl) -> Result<Box<dyn RelayConnection>, RelayError> {
+        let dialling = timeout(ANSWER, self.services.relays.connect(url));
+        dialling.await.unwrap_or(Err(RelayError::Silent))
+    }
+
+    async fn converse(
+        &self,
+        mut connection: Box<dyn RelayConnection>,
+        mut trial: Trial,
+        on_send: impl Fn(&ToRelay),
+    ) -> Result<(), RelayError> {
+        let now_ms = || self.ports.clock.now().mono_ms;
+        while !trial.is_done() {
+            let patience = Duration::from_millis(trial.wakes_at_ms().saturating_sub(now_ms()));
+            for message in trial.take_messages() {
+                on_send(&message);
+                let sending = timeout(ANSWER, connection.send(message));
+                sending.await.unwrap_or(Err(RelayError::Silent))?;
+            }
+            let message = timeout(patience, connection.receive()).await;
+            trial.handle(message.ok().transpose()?, now_ms())?;
         }
         Ok(())
     }
