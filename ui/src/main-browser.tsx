@@ -27,6 +27,8 @@ import { useLink } from "./stores/app/link";
 import { isOutboxKey, readChanges, readOutbox } from "./stores/writing/outbox";
 import { sendOutbox } from "./stores/writing/sending";
 import { useSettings } from "./stores/app/settings";
+import { useView } from "./stores/app/view";
+import { useTimeline } from "./stores/posts/timeline";
 
 /** The worker's downloads wait until the first posts and their pictures have come. */
 const INSTALL_AFTER_MS = 2000;
@@ -78,6 +80,9 @@ function watchSession(): void {
 }
 
 async function begin(): Promise<void> {
+  // On a slow line, this saves the first posts a round trip.
+  const { topic } = useView.getState();
+  if (topic !== null) useTimeline.getState().askEarly(topic);
   const started = startApp();
   void loadSession();
   void loadShare();

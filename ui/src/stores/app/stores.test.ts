@@ -227,6 +227,22 @@ describe("the timeline", () => {
   });
 });
 
+it("posts that were asked for early are shown at once, and then read again", async () => {
+  const id = topicId("mesh-lab");
+  const { askEarly, forget, openAhead, readAhead, fill } = useTimeline.getState();
+  forget(id);
+  askEarly(id);
+  await vi.advanceTimersByTimeAsync(10);
+  const missed = made(MINATO, Date.now(), "before the subscription");
+  mock.world.posts.get("mesh-lab")?.push(missed);
+  const has = () => posts("mesh-lab").some((post) => post.event.id === missed.event.id);
+  expect(openAhead(id, 0, AYA.pubkey)).toBe(true);
+  await readAhead();
+  expect([timeline("mesh-lab").isLoaded, has()]).toEqual([true, false]);
+  await fill(id);
+  expect(has()).toBe(true);
+});
+
 describe("news", () => {
   it("of changed posts are read together, and only for what is held", async () => {
     await useTimeline.getState().open(topicId("mesh-lab"), 0, AYA.pubkey);

@@ -86,9 +86,11 @@ type TimelineStore = {
    * if its timeline is open already or is to open at a certain post.
    */
   openAhead: (topic: string, unread: number, own: string) => boolean;
+  /** Asks for what `openAhead` will need, while the node has yet to say which topics there are. */
+  askEarly: (topic: string) => void;
   /** Ends when what is read ahead is there, or cannot be. */
   readAhead: () => Promise<void>;
-  /** Reads more if less than a page is held: mentions and the warning of namesakes need the authors. */
+  /** Completes a timeline that was opened ahead to a page: mentions and the warning of namesakes need the authors. */
   fill: (topic: string) => Promise<void>;
   /** Whether the topic was opened ahead, and not taken yet. */
   takeAhead: (topic: string) => boolean;
@@ -129,9 +131,14 @@ export const useTimeline = create<TimelineStore>((set, get) => {
     if (window !== null) put(topic, { ...NEW, window, isLoaded: true });
     return window !== null;
   };
+  /** The answer to `askEarly`; null if that failed. It is older than the subscription, so `fill` reads it again. */
+  let early: { topic: string; posts: Promise<PostView[] | null> } | null = null;
   /** The newest page, with what is told while it is read. */
   const newest = async (topic: string, limit = PAGE) => {
-    const [posts, told] = await withNews(topic, () => page(topic, null, limit));
+    const asked = early?.topic === topic && limit === START_PAGE ? early.posts : null;
+    const [posts, told] = await withNews(topic, async () =>
+      asked === null ? page(topic, null, limit) : ((await asked) ?? page(topic, null, limit)),
+    );
     const window = windows.withNewest(posts, limit);
     return told.reduce(applied, { ...NEW, window, isLoaded: true }).window;
   };
@@ -283,8 +290,14 @@ export const useTimeline = create<TimelineStore>((set, get) => {
       aheadRead = get().open(topic, unread, own, START_PAGE);
       return true;
     },
+    askEarly: (topic) => {
+      early = { topic, posts: page(topic, null, START_PAGE).catch(() => null) };
+    },
     readAhead: () => aheadRead,
     fill: async (topic) => {
+      const mayBeOutdated = early?.topic === topic;
+      early = null;
+      if (mayBeOutdated) await get().reload(topic);
       if (of(topic).window.posts.length < PAGE) await get().older(topic);
     },
     takeAhead: (topic) => {
