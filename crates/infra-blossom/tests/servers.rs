@@ -226,7 +226,7 @@ async fn a_refusal_has_the_servers_reason_as_short_plain_text() {
         ),
     ] {
         let status = StatusCode::from_u16(status).expect("a status");
-        let reason = reason.clone();
+        let reason = axum::http::HeaderValue::from_bytes(reason.as_bytes()).expect("a value");
         server.answer_with(move || (status, [("x-reason", reason.clone())]).into_response());
         assert_eq!(put(&servers, &server.url).await, Err(expected.clone()));
         assert_eq!(get(&servers, &server.url).await, Err(expected));

@@ -689,6 +689,11 @@ export type DeliveryView = {
    * too. That says nothing of the post's files, and only a running node knows it.
    */
   is_in_mailbox?: boolean;
+  /**
+   * Whether the post's files wait at a file server, or why not. Absent without files or a mailbox, and once every
+   * device has them. Only a running node knows it.
+   */
+  files?: MailboxFiles;
 };
 
 /** What a device may do for its person. */
@@ -1029,6 +1034,32 @@ export type FileProgress = {
 
 /** What the file is for. */
 export type FilePurpose = "read" | "make" | "folder";
+
+/**
+ * The URL of a file server, with one spelling like a `RelayUrl`. Its path may be a secret, so `Debug` shows only
+ * the host.
+ */
+export type FileServerUrl = string;
+
+/** One file server. Its results are the same for all topics. */
+export type FileServerView = {
+  /** Its URL. The path may be a secret. */
+  url: FileServerUrl;
+  /** When it last did what was asked. */
+  worked_at: string | null;
+  /** Its last failure, unless it has recovered. */
+  failure: MailboxFailure | null;
+};
+
+/** The file servers of a mailbox. */
+export type FileServersView = {
+  /** The user's answer, which holds for all topics. `None` until they have been asked. */
+  is_accepted: boolean | null;
+  /** The servers that go with the relays in use. They are contacted only after a yes. */
+  servers: Array<FileServerView>;
+  /** The servers that the question about the open or declined proposal must name, because its yes covers them. */
+  with_proposal: Array<FileServerUrl>;
+};
 
 /** Whether a file is here, and if not, why. */
 export type FileState = "here" | "partly" | "nobody" | "relayed" | "no_room" | "not_stored" | "evicted" | "forgotten" | "absent";
@@ -1805,7 +1836,7 @@ export type InviteNewsView = {
   /** Whether the mailbox has all that they need. Until then the node must keep running. */
   is_in_mailbox: boolean;
   /**
-   * The kept invites that a removal or a theft has ended. A new invite ends this notice, and so does
+   * The kept invites that a removal, a theft or a restore has ended. A new invite ends this notice, and so does
    * `topic.revoke` with one of these ids.
    */
   outdated: Array<EventId>;
@@ -1876,6 +1907,11 @@ export type JoiningView = {
    * of the invite can cause that, so the device goes on waiting.
    */
   is_no_longer_valid: boolean;
+  /**
+   * Whether the invite's time is over. The device goes on waiting, because a request from before the end may still
+   * be admitted.
+   */
+  has_expired: boolean;
 };
 
 /** A key of a private topic. */
@@ -2077,13 +2113,16 @@ export type MailboxChangeView = {
   proposed: Array<RelayUrl> | null;
 };
 
-/** A failure of a relay. */
+/** A failure of a relay or a file server. */
 export type MailboxFailure = {
   /** What went wrong. */
   error: RelayError;
   /** When. */
   at: string;
 };
+
+/** Whether the files of one of the user's posts wait at a file server, or why not. */
+export type MailboxFiles = "in_mailbox" | "uploading" | "off" | "too_large" | "paused" | "no_reader" | "daily_limit" | "failed";
 
 /** A period from which messages may be missing. */
 export type MailboxGap = {
@@ -2169,6 +2208,8 @@ export type MailboxView = {
    * Another clock disagrees with it, or none is known and the system follows no time server.
    */
   is_clock_doubted?: boolean;
+  /** The servers at which the files of its posts can wait. Absent if the settings have none for its relays. */
+  files?: FileServersView;
 };
 
 /** Where discovery on the local network stands. */
@@ -3307,7 +3348,7 @@ export type RefusedFile = {
   error: AppError;
 };
 
-/** Why a relay cannot be used at the moment. Its words follow the relay's name and a colon. */
+/** Why a relay or a file server cannot be used at the moment. Its words follow the server's name and a colon. */
 export type RelayError =
   | {
     "kind": "not_allowed"
@@ -4559,6 +4600,11 @@ export type Requests = {
    */
   "mailbox.answer": { args: { topic: TopicRef; accept: boolean; relays: Array<string> }; result: MailboxView };
   /**
+   * Says whether the files of all topics with a mailbox may wait at file servers. After a no, the node deletes its
+   * uploads there.
+   */
+  "mailbox.answer_files": { args: { accept: boolean }; result: null };
+  /**
    * Dismisses the warnings that messages may be missing here, and that some of the user's messages were dropped from
    * the mailbox.
    */
@@ -4568,6 +4614,11 @@ export type Requests = {
    * `relays`, it switches the mailbox off. The node then tries once to erase what it has stored there.
    */
   "mailbox.drop": { args: { topic: TopicRef; relays: Array<string> }; result: MailboxView };
+  /**
+   * The file servers that a yes to these relays also accepts, or without any to the suggested ones. There are none
+   * after the user's no. It contacts no server.
+   */
+  "mailbox.file_servers": { args: { relays: Array<string> }; result: Array<FileServerUrl> };
   /**
    * Replaces the relays of a topic's mailbox that have failed for a week with suggested ones that pass the test, and
    * proposes these to the members.
@@ -4977,8 +5028,10 @@ export const METHODS: readonly string[] = [
   "look_again",
   "mailbox.add",
   "mailbox.answer",
+  "mailbox.answer_files",
   "mailbox.dismiss",
   "mailbox.drop",
+  "mailbox.file_servers",
   "mailbox.replace",
   "mailbox.revert",
   "mailbox.show",
@@ -5160,8 +5213,10 @@ export const BROWSER_METHODS: readonly string[] = [
   "look_again",
   "mailbox.add",
   "mailbox.answer",
+  "mailbox.answer_files",
   "mailbox.dismiss",
   "mailbox.drop",
+  "mailbox.file_servers",
   "mailbox.replace",
   "mailbox.show",
   "mailbox.suggested",
