@@ -148,6 +148,10 @@ pub enum Act {
     SetMood(Relay, Mood),
     /// `relay RELAY loses STEP`: it forgets one of every so many parcels.
     LoseParcels(Relay, usize),
+    /// `server on`: all devices restart with a file server, which their next yes to a mailbox includes.
+    AddFileServer,
+    /// `server loses`: it forgets all parts.
+    LoseParts,
     /// `wait MINUTES`: all timers run. After more than ten minutes, the counts of holders are checked.
     Wait(u64),
     /// `sleep HOURS`: only the wall clock moves, as when all machines sleep.
@@ -395,6 +399,10 @@ pub enum Expectation {
     MayStop(Device, Topic, bool),
     /// `expect DEVICE has FILE`, or `lacks`: whether the whole file is on its disk.
     Has(Device, u32, bool),
+    /// `expect parts COUNT`: the file server holds so many.
+    Parts(usize),
+    /// `expect DEVICE opens FILE`, or `cannot-open`: whether any parcel has given it the key of that file's upload.
+    Opens(Device, u32, bool),
     /// `expect DEVICE in TOPIC`, or `out`: what it says of itself.
     IsIn(Device, Topic, bool),
     /// `expect DEVICE lists PERSON TOPIC`, or `omits`: whether that person has a device in its list.
@@ -433,6 +441,11 @@ impl Act {
             "heal" => Self::Heal,
             "rounds" => Self::Rounds,
             "relay" => words.act_of_relay()?,
+            "server" => match words.next()? {
+                "on" => Self::AddFileServer,
+                "loses" => Self::LoseParts,
+                _ => return None,
+            },
             "wait" => Self::Wait(words.number()?),
             "sleep" => Self::Sleep(words.number()?),
             "settle" => Self::Settle,
@@ -685,6 +698,7 @@ impl<'a> Words<'a> {
         let device = match self.next()? {
             "ok" => return Some(Expectation::Ok(true)),
             "refused" => return Some(Expectation::Ok(false)),
+            "parts" => return Some(Expectation::Parts(self.number()?)),
             first => device(first)?,
         };
         let verb = self.next()?;
@@ -703,6 +717,7 @@ impl<'a> Words<'a> {
                 Expectation::MayStop(device, self.topic()?, verb == "may-stop")
             }
             "has" | "lacks" => Expectation::Has(device, self.number()?, verb == "has"),
+            "opens" | "cannot-open" => Expectation::Opens(device, self.number()?, verb == "opens"),
             "in" | "out" => Expectation::IsIn(device, self.topic()?, verb == "in"),
             "lists" | "omits" => {
                 Expectation::Lists(device, self.person()?, self.topic()?, verb == "lists")

@@ -30,6 +30,7 @@ mod talks;
 mod thieves;
 mod told;
 mod unsent;
+mod uploads;
 mod values;
 mod visits;
 
@@ -156,6 +157,7 @@ pub struct Simulation {
     talks: BTreeMap<TopicId, talks::Talk>,
     meetings: meetings::Meetings,
     mailboxes: mailboxes::Mailboxes,
+    uploads: uploads::Uploads,
     returns: returns::Returns,
     shifts: shifts::Shifts,
     requests: Vec<requests::Request>,
@@ -208,6 +210,7 @@ impl Simulation {
             talks: BTreeMap::new(),
             meetings: meetings::Meetings::default(),
             mailboxes: mailboxes::Mailboxes::default(),
+            uploads: uploads::Uploads::default(),
             returns: returns::Returns::default(),
             shifts: shifts::Shifts::default(),
             requests: Vec::new(),
@@ -385,6 +388,8 @@ impl Simulation {
             Act::Rounds => self.make_rounds().await?,
             Act::SetMood(relay, mood) => self.set_mood(relay, mood),
             Act::LoseParcels(relay, step) => self.lose_parcels(relay, step),
+            Act::AddFileServer => self.add_file_server().await,
+            Act::LoseParts => self.uploads.lose_parts(),
             Act::Wait(minutes) => {
                 sleep(Duration::from_secs(minutes * 60)).await;
                 if minutes > CLAIM_MINUTES {
@@ -460,6 +465,11 @@ impl Simulation {
             }
             Expectation::Has(device, file, expected) => {
                 (self.has_file(device, self.file(file).id), expected)
+            }
+            Expectation::Parts(count) => (self.uploads.list_parts().len() == count, true),
+            Expectation::Opens(device, file, expected) => {
+                let parts = self.uploads.list_parts();
+                (self.opens_any(device, self.file(file).id, &parts), expected)
             }
             Expectation::IsIn(device, topic, expected) => {
                 let standing = self.standing(device, self.ids[topic]).await;

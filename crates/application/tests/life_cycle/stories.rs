@@ -244,6 +244,13 @@ fn generated_runs_with_a_crash_admit_one(#[values("mika", "oma")] person: &str) 
     play_with_each_crash(&story, "visit");
 }
 
+/// The same for the device that uploads a file.
+#[test]
+#[ignore = "plays a story once for each commit: `cargo xtask release-check life-cycle`"]
+fn generated_runs_with_a_crash_leave_no_part() {
+    play_with_each_crash(include_str!("stories/killed_around_an_upload.txt"), "visit");
+}
+
 /// Plays a story with a crash after each number of commits of the act `*verb`.
 fn play_with_each_crash(story: &str, verb: &str) {
     for writes in 0.. {

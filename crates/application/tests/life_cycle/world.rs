@@ -7,7 +7,7 @@ use kukuri_application::{
     backup::{self, ArchiveReader, Archives as _, Replace, Restore},
     browsers::BrowserServices,
     erase,
-    files::FileSettings,
+    files::{FileServerServices, FileSettings},
     operations::Progress,
     pairing,
     ports::{Clock as _, TopicNetwork as _},
@@ -44,6 +44,8 @@ pub struct World {
     pub peers: BTreeMap<Device, PeerId>,
     pub history: History,
     pub relays: Relays,
+    /// The file servers of each node that starts from now on.
+    pub file_servers: Option<FileServerServices>,
     hub: Hub,
     link: FakeLink,
     directory: FakeDirectory,
@@ -89,6 +91,7 @@ impl World {
             peers: BTreeMap::new(),
             history: History::default(),
             relays: Relays::new(clock.clone()),
+            file_servers: None,
             hub: Hub::new(),
             link: FakeLink::default(),
             directory: FakeDirectory::default(),
@@ -179,6 +182,7 @@ impl World {
             listener: Some(Arc::new(FakeListener::default())),
             push: None,
         });
+        machine.profile.file_servers.clone_from(&self.file_servers);
         self.relays
             .connect_relays(device, &mut machine.profile)
             .await;

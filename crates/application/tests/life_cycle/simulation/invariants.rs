@@ -76,6 +76,7 @@ impl Simulation {
             self.check_no_file_leaked(device)?;
         }
         self.check_parcels(&earlier)?;
+        self.check_uploads(&earlier)?;
         self.check_notes_are_private()?;
         self.check_talks_are_private()
     }
