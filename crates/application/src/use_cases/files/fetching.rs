@@ -44,10 +44,10 @@ const TICK: Duration = Duration::from_millis(250);
 
 /// The longest time that written pieces wait for a *checkpoint*, which syncs them to the disk and records them.
 ///
-/// A checkpoint also begins once half of `UNSAVED_BYTES_MAX` is unsaved, and writing pauses at the full amount. So a
-/// crash loses no more than that.
+/// A checkpoint also begins after `CHECKPOINT_BYTES`, so that the disk works while the network does. The download never
+/// waits for one.
 const CHECKPOINT_PERIOD: Duration = Duration::from_secs(2);
-const UNSAVED_BYTES_MAX: u64 = 16 << 20;
+const CHECKPOINT_BYTES: u64 = 8 << 20;
 
 /// The lowest limit that a member can configure for the size of files that go over a relay.
 const RELAY_LIMIT_LEAST: u64 = 1 << 20;
@@ -340,7 +340,6 @@ impl Attempt<'_> {
             tokio::select! {
                 biased;
                 () = turn.cancel.cancelled() => break,
-                Some(saved) = self.checkpoint.join_next() => self.saved = (saved.map_err(Failure::unexpected)??, Instant::now()),
                 _ = ticks.tick() => {
                     for peer in self.files.queue.take_met(&self.key) {
                         *self.generations.entry(peer).or_default() += 1;
@@ -365,7 +364,7 @@ impl Attempt<'_> {
                     }
                 }
             }
-            self.keep_up().await?;
+            self.keep_up()?;
         }
         Ok(())
     }
@@ -441,11 +440,14 @@ impl Attempt<'_> {
         Ok(library.store.write_piece(self.key, index, bytes).await?)
     }
 
-    /// Begins a checkpoint when one is due, and waits for it when too much is unsaved.
-    async fn keep_up(&mut self) -> Result<(), Failure> {
+    /// Takes the result of the last checkpoint, and begins the next one when that is due.
+    fn keep_up(&mut self) -> Result<(), Failure> {
+        if let Some(saved) = self.checkpoint.try_join_next() {
+            self.saved = (saved.map_err(Failure::unexpected)??, Instant::now());
+        }
         let have = self.download.have();
         let unsaved = have.bytes() - self.saved.0;
-        let is_due = unsaved >= UNSAVED_BYTES_MAX / 2
+        let is_due = unsaved >= CHECKPOINT_BYTES
             || unsaved > 0 && self.saved.1.elapsed() >= CHECKPOINT_PERIOD;
         if is_due && self.checkpoint.is_empty() && !have.is_full() {
             let library = self.files.library.clone();
@@ -457,11 +459,6 @@ impl Attempt<'_> {
                 library.disk_reserve.check(key.file.size() - bytes).await?;
                 Ok(bytes)
             });
-        }
-        if unsaved >= UNSAVED_BYTES_MAX
-            && let Some(saved) = self.checkpoint.join_next().await
-        {
-            self.saved = (saved.map_err(Failure::unexpected)??, Instant::now());
         }
         Ok(())
     }

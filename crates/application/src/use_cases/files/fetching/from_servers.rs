@@ -156,7 +156,7 @@ impl Attempt<'_> {
                 break;
             }
             files.announce(&[self.key]).await;
-            self.keep_up().await?;
+            self.keep_up()?;
         }
         if self.download.is_complete() {
             let recording = files.record_health(&source.server, |it, now| it.record_answer(now));
