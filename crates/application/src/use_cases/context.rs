@@ -10,9 +10,9 @@
 mod founded_names;
 pub(crate) mod safety_words;
 
-use std::sync::Arc;
+use std::{collections::BTreeMap, sync::Arc};
 
-use kukuri_domain::{AuthorId, PeerId, UnixMs};
+use kukuri_domain::{AuthorId, PeerId, TopicId, UnixMs};
 use serde::{Deserialize, Serialize};
 use tokio::task::JoinSet;
 use tracing::{Instrument as _, error_span};
@@ -31,7 +31,7 @@ use crate::{
         devices::{
             Devices,
             browsers::{BrowserServices, Browsers},
-            recovery::Recovery,
+            recovery::{Recovery, notices::Offer},
         },
         files::{FileServerServices, FileServices, Files, Library},
         mailbox::{MailboxServices, Mailboxes},
@@ -153,6 +153,10 @@ pub(crate) struct Stored {
     pub(crate) founded_names: FoundedNames,
     /// A cache of the joined topics, in which each request that names a topic looks it up.
     pub(crate) joined: Cached<Vec<JoinedTopic>>,
+    /// Caches of what the view of one topic needs to know about all the others: which of them offer to replace another,
+    /// and the titles that their admins have given them.
+    pub(crate) move_offers: Cached<Vec<Offer>>,
+    pub(crate) shared_titles: Cached<Arc<BTreeMap<TopicId, String>>>,
 }
 
 impl Local {
@@ -316,6 +320,8 @@ impl Running {
                 safety_words: Default::default(),
                 founded_names: Default::default(),
                 joined: Default::default(),
+                move_offers: Default::default(),
+                shared_titles: Default::default(),
             },
             engine,
             network: ports.network.clone(),

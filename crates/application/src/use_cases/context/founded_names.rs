@@ -18,7 +18,7 @@ pub(crate) struct Founding {
     pub(crate) has_shared_secret: bool,
 }
 
-/// The foundings of private topics. They never change, and looking one up reads all membership logs.
+/// The foundings of private topics. They never change, and looking one up reads its membership log.
 #[derive(Default)]
 pub(crate) struct FoundedNames(Mutex<HashMap<TopicId, Founding>>);
 

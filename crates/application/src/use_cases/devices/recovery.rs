@@ -36,7 +36,7 @@ mod gate;
 mod mailbox_holds;
 mod moving;
 mod new_keys;
-mod notices;
+pub(crate) mod notices;
 mod record;
 mod recreating;
 mod requests;

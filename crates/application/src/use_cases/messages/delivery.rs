@@ -25,7 +25,7 @@ use crate::{
         Roster, members,
         talks::{Talk, all_talks, first_messages::Message},
     },
-    ports::{FileKey, PostState, Receipt, StoredGroup},
+    ports::{FileKey, PostState, Receipt},
     use_cases::{
         context::{Local, Running, Stored},
         devices::removed_endpoints,
@@ -47,8 +47,6 @@ const REPLIES_MAX: u32 = 64;
 pub(crate) struct Deliveries<'a> {
     stored: &'a Stored,
     node: Option<&'a Running>,
-    /// The stored membership logs of all private topics.
-    groups: OnceCell<Vec<StoredGroup>>,
     /// The direct messages.
     talks: OnceCell<Vec<Talk>>,
     own_devices: OnceCell<BTreeSet<PeerId>>,
@@ -107,7 +105,6 @@ impl<'a> Deliveries<'a> {
         Self {
             stored,
             node,
-            groups: OnceCell::new(),
             talks: OnceCell::new(),
             own_devices: OnceCell::new(),
             removed_devices: OnceCell::new(),
@@ -478,7 +475,7 @@ impl<'a> Deliveries<'a> {
     /// Reads the user's endpoints from the membership logs of the hidden topics through which their devices sync.
     async fn read_own_devices(&self) -> Result<BTreeSet<PeerId>, Failure> {
         let mut own = BTreeSet::new();
-        for topic in self.stored.book.list_joined().await? {
+        for topic in self.stored.list_joined().await? {
             if topic.visibility == Visibility::Private
                 && topic.name.is_of_devices()
                 && let Some(roster) = self.roster(topic.id).await?
@@ -501,12 +498,8 @@ impl<'a> Deliveries<'a> {
                 return Ok(Some(roster));
             }
         }
-        let groups = self
-            .groups
-            .get_or_try_init(|| self.stored.book.groups())
-            .await?;
-        let group = groups.iter().find(|group| group.group.local_id() == topic);
-        Ok(group.map(|group| Roster::stored(group.clone(), self.stored.now()).unwrap_or_default()))
+        let group = self.stored.book.group(topic).await?;
+        Ok(group.map(|group| Roster::stored(group, self.stored.now()).unwrap_or_default()))
     }
 }
 

@@ -94,14 +94,13 @@ impl Stored {
         &self,
         mut topics: Vec<JoinedTopic>,
     ) -> Result<Vec<TopicView>, Failure> {
-        if topics.iter().any(|it| it.visibility == Visibility::Private) {
-            for group in self.book.groups().await? {
-                if let Some(topic) = topics.iter_mut().find(|it| it.id == group.group.local_id())
-                    && let Some(roster) = Roster::stored(group, self.now())
-                    && let Some(best) = roster.state.epochs.first()
-                {
-                    topic.epoch = best.epoch;
-                }
+        for topic in &mut topics {
+            if topic.visibility == Visibility::Private
+                && let Some(group) = self.book.group(topic.id).await?
+                && let Some(roster) = Roster::stored(group, self.now())
+                && let Some(best) = roster.state.epochs.first()
+            {
+                topic.epoch = best.epoch;
             }
         }
         self.describe_topics(topics).await

@@ -3,7 +3,7 @@
 //! `kukuri_domain::shared_text` has the rule by which a write counts. A text stays when its admin leaves, and stops
 //! counting when she is removed.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, sync::Arc};
 
 use kukuri_domain::{
     EntryKey, TopicId, TopicName,
@@ -39,16 +39,12 @@ impl Stored {
         // An admin could give a topic the title of another of the user's topics, and so get messages that were meant
         // for that one. Collect what all topics are called, to find such namesakes. The view of a single topic needs
         // this too, because front ends show its title.
+        let read = || self.read_shared_titles();
+        let titles = self.shared_titles.get(self.book.as_ref(), read).await?;
         let mut called = Vec::new();
-        for topic in self.book.list_joined().await? {
-            let is_group = topic.visibility == Visibility::Private && !is_talk_name(&topic.name);
-            let title = match all.get(&topic.id) {
-                Some(texts) => texts.title.clone(),
-                None if is_group => self.find_shared_texts(topic.id, &[TITLE_KEY]).await?.title,
-                None => None,
-            };
+        for topic in self.list_joined().await? {
             let nickname = names.get(Named::Topic(topic.id));
-            let shown = nickname.or(title.map(|title| title.text));
+            let shown = nickname.or_else(|| titles.get(&topic.id).cloned());
             called.extend(shown.map(|shown| (topic.id, comparable(&shown))));
             called.push((topic.id, comparable(topic.name.as_str())));
         }
@@ -65,6 +61,18 @@ impl Stored {
                 .any(|(other, text)| other != topic && Some(text) == title.as_ref());
         }
         Ok(all)
+    }
+
+    /// Reads the title of each joined topic whose admins have set one.
+    async fn read_shared_titles(&self) -> Result<Arc<BTreeMap<TopicId, String>>, Failure> {
+        let mut titles = BTreeMap::new();
+        for topic in self.list_joined().await? {
+            if topic.visibility == Visibility::Private && !is_talk_name(&topic.name) {
+                let title = self.find_shared_texts(topic.id, &[TITLE_KEY]).await?.title;
+                titles.extend(title.map(|title| (topic.id, title.text)));
+            }
+        }
+        Ok(Arc::new(titles))
     }
 
     /// Reads only the texts whose keys are `wanted`.

@@ -76,16 +76,14 @@ impl Stored {
         topics: &[TopicState],
         groups: &[TopicId],
     ) -> Result<(), Failure> {
-        let is_any_missing = topics.iter().any(|topic| {
-            // A device that was never let in has no log, so reading the logs would not find the name.
+        for topic in topics {
+            // A device that was never let in has no log, so reading it would not find the name.
             let has_log = matches!(topic.standing, None | Some(Standing::In | Standing::Out));
-            groups.contains(&topic.id) && has_log && self.founded_names.get(topic.id).is_none()
-        });
-        if !is_any_missing {
-            return Ok(());
-        }
-        for group in self.book.groups().await? {
-            if self.founded_names.get(group.group.local_id()).is_none() {
+            if has_log
+                && groups.contains(&topic.id)
+                && self.founded_names.get(topic.id).is_none()
+                && let Some(group) = self.book.group(topic.id).await?
+            {
                 self.founded_names.insert(&group);
             }
         }
