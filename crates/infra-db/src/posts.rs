@@ -599,5 +599,6 @@ fn counted(found: Vec<Reaction>, reader: AuthorId) -> Vec<ReactionCount> {
             }),
         }
     }
+    ReactionCount::drop_rare(&mut reactions);
     reactions
 }

@@ -1,6 +1,7 @@
 //! The timeline: posts as a reader sees them, with threads, reactions, names, search and inbox.
 
 use std::{
+    cmp::Reverse,
     collections::BTreeSet,
     ops::{Range, RangeInclusive},
 };
@@ -329,7 +330,7 @@ pub struct StoredPost {
     pub name: Option<String>,
     /// Its replies, if it is the root of a thread.
     pub answers: ReplySummary,
-    /// Its reactions, sorted by content.
+    /// Its reactions, sorted by content, after [`ReactionCount::drop_rare`].
     pub reactions: Vec<ReactionCount>,
     /// When its author deleted it, by their clock.
     pub deleted_at: Option<UnixMs>,
@@ -409,6 +410,20 @@ pub struct ReactionCount {
     pub own: Option<EventId>,
     /// The first [`REACTORS_NAMED_MAX`] of the authors by key, each with their name if it is known.
     pub by: Vec<(AuthorId, Option<String>)>,
+}
+
+impl ReactionCount {
+    /// Leaves only the 50 most frequent reactions to a post and the reader's own, sorted by content. So a flood of
+    /// different ones does not swell every answer that has the post.
+    pub fn drop_rare(all: &mut Vec<Self>) {
+        const KINDS_MAX: usize = 50;
+        if all.len() > KINDS_MAX {
+            all.sort_by_key(|it| Reverse(it.count));
+            let rare = all.split_off(KINDS_MAX);
+            all.extend(rare.into_iter().filter(|it| it.own.is_some()));
+            all.sort_by(|a, b| a.content.cmp(&b.content));
+        }
+    }
 }
 
 /// The most authors that are listed for one reaction.

@@ -37,6 +37,7 @@ where
     a_search_is_newest_first_and_pages(&*make().await).await;
     a_search_sees_its_topics_only(&*make().await).await;
     a_closed_store_shows_nothing(&*make().await).await;
+    a_flood_of_reactions_leaves_the_frequent_and_the_own(&*make().await).await;
     conversation::check(&make).await;
     edits::check(&make).await;
     expiry::what_expired_is_not_seen(&*make().await).await;
@@ -56,6 +57,23 @@ fn reaction(author: u64, text: &str, second: u64) -> VerifiedEvent {
     draft.kind = 7;
     let signed = FakeIdentity::from_seed(author).sign_now(draft);
     signed.expect("fine").verify().expect("genuine")
+}
+
+async fn a_flood_of_reactions_leaves_the_frequent_and_the_own(store: &impl EventStore) {
+    let target = post(1, "hello", 0);
+    let id = target.id().to_string();
+    let react = |by: u64, content: &str| super::tagged(by, 7, &[&["e", &id]], content, 1);
+    let flood = Vec::from_iter((0..80).map(|number| format!("a{number:02}")));
+    let mut events = vec![target, react(0, "own"), react(1, "two"), react(2, "two")];
+    events.extend(flood.iter().map(|content| react(3, content)));
+    put(store, TOPIC, &events, Origin::Peer).await;
+    let posts = store.posts(TOPIC, Page::newest(1), author(0)).await;
+    let reactions = posts.expect("posts").remove(0).reactions;
+    let shown = Vec::from_iter(reactions.into_iter().map(|it| it.content));
+    assert_eq!(
+        shown,
+        [&flood[..49], &["own".into(), "two".into()]].concat()
+    );
 }
 
 async fn posts_are_numbered_as_they_arrive(store: &impl EventStore) {

@@ -720,6 +720,7 @@ impl State {
                 last.own = last.own.or((author == reader).then(|| row.event.id()));
             }
         }
+        ReactionCount::drop_rare(&mut counts);
         counts
     }
 
