@@ -18,8 +18,11 @@ use crate::{
 };
 
 /// The most events of each category that one transaction erases. A local post may have to wait for
-/// that transaction, and erasing one post takes about 3 ms.
-pub(crate) const BATCH: u32 = 32;
+/// that transaction. A smaller batch writes more, because each changes pages all over the indexes.
+const BATCH: u32 = 128;
+
+/// The same in the copy for a backup, for which nobody else waits.
+const BACKUP_BATCH: u32 = 2_048;
 
 /// Whether the event in `e` was erased. See `SignedEvent::is_erased`.
 macro_rules! is_erased {
@@ -193,11 +196,11 @@ impl Batch {
             Selection::Ended { now, agreed_now } => {
                 let agreed_until = agreed_now.map(|agreed| erasable_until(agreed.min(*now)));
                 if let Some(until) = agreed_until {
-                    for event in list_expired(conn, until, |_| true)? {
+                    for event in list_expired(conn, until, BATCH, |_| true)? {
                         batch.remove_everywhere(conn, &event)?;
                     }
                 }
-                batch.deleted = list_deleted(conn, *now, agreed_until)?;
+                batch.deleted = list_deleted(conn, *now, agreed_until, BATCH)?;
             }
             Selection::Replaced {
                 topic,
@@ -219,7 +222,7 @@ impl Batch {
     /// come.
     pub(crate) fn select_for_backup(conn: &Connection) -> rusqlite::Result<Self> {
         let mut batch = Self {
-            deleted: list_deleted(conn, UnixMs(u64::MAX), None)?,
+            deleted: list_deleted(conn, UnixMs(u64::MAX), None, BACKUP_BATCH)?,
             removed: Vec::new(),
         };
         for event in list_ending_messages(conn)? {
@@ -320,25 +323,32 @@ pub(crate) fn list_holders(conn: &Connection, id: EventId) -> rusqlite::Result<V
 
 /// Lists the next posts, edits and reactions that have an expiration. It works on every schema.
 pub(crate) fn list_ending_messages(conn: &Connection) -> rusqlite::Result<Vec<SignedEvent>> {
-    list_expired(conn, UnixMs(u64::MAX), SignedEvent::is_message_part)
+    list_expired(
+        conn,
+        UnixMs(u64::MAX),
+        BACKUP_BATCH,
+        SignedEvent::is_message_part,
+    )
 }
 
 fn list_deleted(
     conn: &Connection,
     now: UnixMs,
     agreed_until: Option<UnixMs>,
+    limit: u32,
 ) -> rusqlite::Result<Vec<SignedEvent>> {
     let until = to_column(erasable_until(now).0);
     let lately = to_column(now.0.saturating_sub(QUEUED_MS_LEAST));
     let agreed_until = to_column(agreed_until.unwrap_or_default().0);
     let ahead = to_column(EVENT_FUTURE_MS_MAX);
-    let values = params![until, lately, to_column(now.0), BATCH, agreed_until, ahead];
+    let values = params![until, lately, to_column(now.0), limit, agreed_until, ahead];
     sql::rows(conn, DELETED, values, signed_event)
 }
 
 fn list_expired(
     conn: &Connection,
     until: UnixMs,
+    limit: u32,
     is_meant: impl Fn(&SignedEvent) -> bool,
 ) -> rusqlite::Result<Vec<SignedEvent>> {
     let mut statement = conn.prepare_cached(EXPIRED)?;
@@ -346,5 +356,5 @@ fn list_expired(
     // The SQL reads a non-numeric tag as time 0, so check each event again.
     let stays = |event: &SignedEvent| !event.has_expired(until) || !is_meant(event);
     let events = events.filter(|event| !event.as_ref().is_ok_and(stays));
-    events.take(BATCH as usize).collect()
+    events.take(limit as usize).collect()
 }

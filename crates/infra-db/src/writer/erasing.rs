@@ -69,12 +69,13 @@ pub(crate) fn erase(conn: &Connection, batch: Batch) -> rusqlite::Result<Erased>
 fn erase_rows(conn: &Connection, batch: Batch) -> rusqlite::Result<Erased> {
     let mut erased = Erased::default();
     let mut seen = BTreeSet::new();
-    for (topic, event) in batch.removed {
-        if seen.insert((topic, event.id())) {
-            erased.add(topic, &event);
-            neighbours::blank_while(conn, event.id(), || removal::remove(conn, topic, &[event]))?;
-        }
-    }
+    let removed = batch.removed.into_iter();
+    let removed = removed.filter(|(topic, event)| seen.insert((*topic, event.id())));
+    let removed = removed.map(|(topic, event)| (event.id(), (topic, event)));
+    neighbours::remove_among_blanks(conn, removed, |(topic, event)| {
+        erased.add(topic, &event);
+        removal::remove(conn, topic, &[event])
+    })?;
     let deleted = BTreeMap::from_iter(batch.deleted.iter().map(|event| (event.id(), event)));
     for (id, event) in deleted {
         let holders = list_holders(conn, id)?;

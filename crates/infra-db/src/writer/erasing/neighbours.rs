@@ -4,6 +4,8 @@
 //! then can leave its old bytes in the unused middle of a page, where its own erasing does not reach them. So the rows
 //! around are blank while they may move. An update that keeps the size of a row moves nothing.
 
+use std::collections::BTreeMap;
+
 use kukuri_domain::EventId;
 use rusqlite::{Connection, params};
 
@@ -29,34 +31,56 @@ const AFTER: &str = "
 
 const SET: &str = "UPDATE OR FAIL events SET tags = ?2, content = ?3 WHERE rowid = ?1";
 
-/// Runs `remove` while the neighbouring rows are blank, so `remove` must not read the text of any
+const OWN: &str = "SELECT rowid FROM events WHERE id = ?1";
+
+/// The tags and the content of each row that is blank.
+type Blanked = BTreeMap<i64, (String, String)>;
+
+/// Calls `remove` for each item while the rows around its event are blank, so `remove` must not read the text of any
 /// other event. After an error, the transaction must not be committed.
-pub(super) fn blank_while(
+///
+/// A row stays blank until the end, because the events that end together usually lie side by side.
+pub(super) fn remove_among_blanks<T>(
     conn: &Connection,
-    removed: EventId,
-    remove: impl FnOnce() -> rusqlite::Result<()>,
+    items: impl IntoIterator<Item = (EventId, T)>,
+    mut remove: impl FnMut(T) -> rusqlite::Result<()>,
 ) -> rusqlite::Result<()> {
+    let mut blanked = Blanked::new();
+    for (id, item) in items {
+        let rowid: Option<i64> = sql::first(conn, OWN, [id.0], |row| row.get(0))?;
+        if let Some((rowid, (tags, content))) = rowid.and_then(|it| blanked.remove_entry(&it)) {
+            sql::execute(conn, SET, params![rowid, tags, content])?;
+        }
+        blank_around(conn, id, &mut blanked)?;
+        remove(item)?;
+    }
+    for (rowid, (tags, content)) in blanked {
+        sql::execute(conn, SET, params![rowid, tags, content])?;
+    }
+    Ok(())
+}
+
+fn blank_around(conn: &Connection, id: EventId, blanked: &mut Blanked) -> rusqlite::Result<()> {
     let mut neighbours = Vec::new();
     for query in [BEFORE, AFTER] {
         let mut statement = conn.prepare_cached(query)?;
-        let mut rows = statement.query([removed.0])?;
+        let mut rows = statement.query([id.0])?;
         let mut bytes = 0;
         while bytes < REACH_BYTES
             && let Some(row) = rows.next()?
         {
             let (rowid, tags, content): (i64, String, String) = row.try_into()?;
             bytes += (FIXED_BYTES + tags.len() + content.len()).min(LOCAL_BYTES_LEAST);
-            neighbours.push((rowid, tags, content));
+            if !blanked.contains_key(&rowid) {
+                neighbours.push((rowid, (tags, content)));
+            }
         }
     }
     let blank = |text: &str| " ".repeat(text.len());
-    for (rowid, tags, content) in &neighbours {
+    for (rowid, (tags, content)) in &neighbours {
         sql::execute(conn, SET, params![rowid, blank(tags), blank(content)])?;
     }
-    remove()?;
-    for (rowid, tags, content) in &neighbours {
-        sql::execute(conn, SET, params![rowid, tags, content])?;
-    }
+    blanked.extend(neighbours);
     Ok(())
 }
 
@@ -65,8 +89,9 @@ mod tests {
     use super::*;
     use crate::connection::set_overwriting;
 
-    /// Removes most rows of a table, and counts the marks in its file that belong to no row.
-    fn count_stray_marks(blanks: bool) -> usize {
+    /// Removes most rows of a table, in batches of this size or without blanks. Counts the marks in its file that belong
+    /// to no row.
+    fn count_stray_marks(batch: Option<usize>) -> usize {
         const ROWS: usize = 250;
         let home = tempfile::tempdir().expect("a temporary folder");
         let path = home.path().join("a.db");
@@ -81,20 +106,23 @@ mod tests {
             conn.execute(insert, params![id(n).0, text])
                 .expect("inserted");
         }
-        let mut left = ROWS;
-        for n in (0..ROWS).map(|n| n * 101 % ROWS).filter(|n| n % 4 != 0) {
-            let remove = || {
-                conn.execute("DELETE FROM events WHERE id = ?1", [id(n).0])
-                    .map(drop)
+        let order = (0..ROWS).map(|n| n * 101 % ROWS);
+        let removed = Vec::from_iter(order.filter(|n| n % 4 != 0).map(id));
+        let left = ROWS - removed.len();
+        let remove = |id: EventId| {
+            conn.execute("DELETE FROM events WHERE id = ?1", [id.0])
+                .map(drop)
+        };
+        for ids in removed.chunks(batch.unwrap_or(1)) {
+            let done = match batch {
+                Some(_) => remove_among_blanks(&conn, ids.iter().map(|id| (*id, *id)), remove),
+                None => remove(ids[0]),
             };
-            let removed = if blanks {
-                blank_while(&conn, id(n), remove)
-            } else {
-                remove()
-            };
-            removed.expect("removed");
-            left -= 1;
+            done.expect("removed");
         }
+        let whole = "SELECT count(*) FROM events WHERE content LIKE 'MARK%'";
+        let whole: u32 = conn.query_row(whole, [], |row| row.get(0)).expect("read");
+        assert_eq!(whole as usize, left);
         conn.execute_batch("COMMIT").expect("committed");
         let bytes = std::fs::read(path).expect("readable");
         String::from_utf8_lossy(&bytes).matches("MARK").count() - left
@@ -102,7 +130,9 @@ mod tests {
 
     #[test]
     fn erasing_leaves_stray_copies_unless_the_neighbours_are_blank() {
-        assert!(count_stray_marks(false) > 0);
-        assert_eq!(count_stray_marks(true), 0);
+        assert!(count_stray_marks(None) > 0);
+        for batch in [1, 7, 250] {
+            assert_eq!(count_stray_marks(Some(batch)), 0, "{batch}");
+        }
     }
 }
