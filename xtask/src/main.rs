@@ -58,7 +58,7 @@ enum Command {
     /// Run kukuri on machines of its own, e.g. `lab nat-relay`; `lab --list` names the scenarios
     #[command(disable_help_flag = true)]
     Lab(Passed),
-    /// Measure the figures of the design on this machine
+    /// Measure the figures of the design on this machine; `bench sweep` times every request
     #[command(disable_help_flag = true)]
     Bench(Passed),
 }
@@ -107,6 +107,9 @@ fn run(command: Command) -> anyhow::Result<bool> {
         Command::Lab(passed) => workspace.become_tool("kukuri-lab", "lab", "", &passed.args),
         Command::Bench(passed) => {
             let figure = passed.args.first().and_then(|figure| figure.to_str());
+            if figure == Some("sweep") {
+                return workspace.become_script("tools/bench/sweep.py", &passed.args[1..]);
+            }
             if figure.is_some_and(|figure| figure.starts_with("window")) {
                 desktop::build_for_bench(&workspace)?;
                 return workspace.become_tool("kukuri-bench", "bench", "window", &passed.args);

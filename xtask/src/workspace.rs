@@ -85,6 +85,18 @@ impl Workspace {
         serde_json::from_slice(&output.stdout).context("cargo metadata did not print JSON")
     }
 
+    /// Becomes a Python script that measures `kukuri`. Unless `--program` names one, it builds an optimised one first.
+    pub fn become_script(&self, script: &str, args: &[OsString]) -> anyhow::Result<bool> {
+        let mut python = self.program("python3");
+        python.arg(script).args(args);
+        if !args.iter().any(|arg| arg == "--program" || arg == "--help") {
+            run(self.cargo_with(&["build", "--release", "--package=kukuri-cli", "--bin=kukuri"]))?;
+            let program = self.target().join("release").join("kukuri");
+            python.arg("--program").arg(program);
+        }
+        become_command(python)
+    }
+
     /// Builds a binary of a package in the release profile and becomes it, so that signals
     /// and the exit code are its own. Builds `kukuri` beside it, from the same libraries.
     pub fn become_tool(
