@@ -17,7 +17,8 @@ export const joiningJa: typeof joiningEn = {
   wait: {
     inMailbox: (name) =>
       `kukuri を閉じてもかまいません。${inviter(name)}が次に kukuri を起動すると、参加できます。`,
-    sending: "参加のリクエストがメールボックスに入っているか、まだ確認できていません。kukuri を起動したままにしてください。",
+    sending:
+      "参加のリクエストがメールボックスに入っているか、まだ確認できていません。kukuri を起動したままにしてください。",
     forMaker: (name) =>
       `kukuri を起動したままにしてください。${inviter(name)}もオンラインになると、参加できます。`,
     noLongerValid: (name) =>

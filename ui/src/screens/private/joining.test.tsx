@@ -97,7 +97,12 @@ it("lets a waiting guest close kukuri only when her request is in the mailbox", 
   const { mock } = await openFamily();
   const { ken } = familyOf(mock.world);
   const wait = (joining: Partial<TopicView["joining"]>, mailbox: MailboxView) => {
-    const usual = { is_kept: true, is_in_mailbox: false, is_no_longer_valid: false, has_expired: false };
+    const usual = {
+      is_kept: true,
+      is_in_mailbox: false,
+      is_no_longer_valid: false,
+      has_expired: false,
+    };
     changeTopic(mock, FAMILY, {
       standing: "waiting",
       joining: { inviter: ken, words: "a b c d e", ...usual, ...joining },

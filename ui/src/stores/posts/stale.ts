@@ -9,7 +9,14 @@ import * as ipc from "../../ipc";
 import type { PostView } from "../../ipc/bindings";
 import { dropPosts, showCopies } from "./copies";
 import { useHome } from "./home";
-import { onGap, onNews, onOvertakingNews, withAllNews, type News, type TopicNews } from "../app/news";
+import {
+  onGap,
+  onNews,
+  onOvertakingNews,
+  withAllNews,
+  type News,
+  type TopicNews,
+} from "../app/news";
 import { useView } from "../app/view";
 import { destinationOf, useDrafts } from "../writing/drafts";
 import { useSearch } from "./search";
