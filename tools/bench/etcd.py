@@ -10,7 +10,6 @@ two. The client puts single entries, and then a burst in batches. Each round has
 CARGO_PROFILE_RELEASE_STRIP=false.
 """
 
-import argparse
 import base64
 import contextlib
 import http.client
@@ -18,7 +17,6 @@ import itertools
 import json
 import os
 import signal
-import socket
 import statistics
 import subprocess
 import sys
@@ -28,6 +26,8 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Callable, Iterator
+
+from nodes import QUIET, connect, make_env, make_parser, parse_in_namespace, start, wait_for
 
 BATCH = 100
 VALUE_BYTES = 100
@@ -75,54 +75,10 @@ ROWS = {
 }
 
 
-def start(stack: contextlib.ExitStack, command: list[str], **options: Any) -> subprocess.Popen:
-    process = stack.enter_context(subprocess.Popen(command, **options))
-    stack.callback(process.kill)
-    return process
-
-
-def wait_for(attempt: Callable[[], Any]) -> Any:
-    """Repeats an attempt until it returns something."""
-    end = time.monotonic() + LIMIT_S
-    while time.monotonic() < end:
-        with contextlib.suppress(OSError):
-            if result := attempt():
-                return result
-        time.sleep(0.05)
-    sys.exit("a member is not ready in time")
-
-
-def connect(home: Path) -> Callable[..., Any]:
-    """Returns a function that calls methods of a node."""
-    with socket.socket(socket.AF_UNIX) as connection:
-        connection.connect(str(home / "control.sock"))
-        stream = connection.makefile("rwb")
-
-    def call(method: str, **params: Any) -> Any:
-        stream.write(json.dumps({"jsonrpc": "2.0", "id": 1, "method": method, "params": params}).encode() + b"\n")
-        stream.flush()
-        answer = json.loads(stream.readline())
-        return answer["result"] if "result" in answer else sys.exit(f"{method}: {answer}")
-
-    call("hello", protocol=1, program="bench")
-    return call
-
-
 def start_kukuri(stack: contextlib.ExitStack, folder: Path, program: str) -> Cluster:
-    passphrase = folder / "passphrase"
-    passphrase.write_text("correct horse\n")
-    passphrase.chmod(0o600)
-    env = {
-        "HOME": str(folder),
-        "KUKURI_KEYRING__STORE": "file",
-        "KUKURI_KEYRING__PASSPHRASE_FILE": str(passphrase),
-        "KUKURI_NETWORK__MODE": "lan",
-        "KUKURI_NETWORK__BIND": "127.0.0.1:0",
-        "KUKURI_NETWORK__PORT_MAPPING": "false",
-    }
+    env = make_env(folder)
     homes = [folder / name for name in "abc"]
-    quiet = {"stdout": subprocess.DEVNULL, "stderr": subprocess.DEVNULL}
-    pids = [start(stack, [program, "--home", str(home), "up"], env=env, **quiet).pid for home in homes]
+    pids = [start(stack, [program, "--home", str(home), "up"], env=env, **QUIET).pid for home in homes]
     writer, *others = [wait_for(lambda: connect(home)) for home in homes]
     writer("topic.create", name="lab")
     watchers = []
@@ -258,16 +214,11 @@ def report_signatures(pool: ThreadPoolExecutor, cluster: Cluster, entries: int) 
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--program", required=True, type=os.path.abspath, help="an optimised kukuri")
+    parser = make_parser(__doc__)
     parser.add_argument("--entries", type=int, default=10_000)
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--profile", action="store_true", help="add a burst under perf")
-    parser.add_argument("--inside", action="store_true", help=argparse.SUPPRESS)
-    args = parser.parse_args()
-    if not args.inside:
-        os.execvp("unshare", ["unshare", "--net", sys.executable, *sys.argv, "--inside"])
-    subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
+    args = parse_in_namespace(parser)
 
     def start_ours(stack: contextlib.ExitStack, folder: Path) -> Cluster:
         return start_kukuri(stack, folder, args.program)

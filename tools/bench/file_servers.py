@@ -7,7 +7,6 @@ installs. It takes about five minutes. A real Nostr relay and a Blossom server i
 this script delays and paces. The line has no TLS, so it holds each new connection back for two round trips instead.
 """
 
-import argparse
 import asyncio
 import contextlib
 import hashlib
@@ -15,7 +14,6 @@ import os
 import signal
 import statistics
 import subprocess
-import sys
 import tempfile
 import threading
 import time
@@ -23,7 +21,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any, Callable
 
-from etcd import connect, start
+from nodes import QUIET, connect, make_env, make_parser, parse_in_namespace, read_memory_mb, reset_peak, start, wait_for
 
 ROOT = Path(__file__).resolve().parents[2]
 TOPIC = "family"
@@ -37,7 +35,6 @@ SLICE_BYTES = 16 << 10
 BUFFER_S = 0.05
 # A relay takes one parcel in this time once the first five are spent.
 PARCEL_PAUSE_S = 12.5
-LIMIT_S = 600
 
 
 class Line:
@@ -98,30 +95,14 @@ class FileServer(BaseHTTPRequestHandler):
         pass
 
 
-def wait_for(attempt: Callable[[], Any], pause_s: float = 0.02) -> Any:
-    """Repeats an attempt until it returns something."""
-    end = time.monotonic() + LIMIT_S
-    while time.monotonic() < end:
-        with contextlib.suppress(OSError):
-            if result := attempt():
-                return result
-        time.sleep(pause_s)
-    sys.exit("a node is not ready in time")
-
-
 class Node:
     def __init__(self, stack: contextlib.ExitStack, program: str, folder: Path, name: str) -> None:
         self.stack = stack
         self.folder = folder
         self.home = folder / name
         self.command = [program, "--home", str(self.home), "up"]
-        self.env = {
-            "HOME": str(folder),
-            "KUKURI_KEYRING__STORE": "file",
-            "KUKURI_KEYRING__PASSPHRASE_FILE": str(folder / "passphrase"),
+        self.env = make_env(folder) | {
             "KUKURI_NETWORK__MODE": "serverless",
-            "KUKURI_NETWORK__BIND": "127.0.0.1:0",
-            "KUKURI_NETWORK__PORT_MAPPING": "false",
             "KUKURI_DISCOVERY__DHT__ENABLED": "false",
             "KUKURI_MAILBOX__SUGGESTED": RELAY,
             "KUKURI_MAILBOX__FILE_SERVERS": FILES,
@@ -129,8 +110,7 @@ class Node:
         }
 
     def start(self) -> None:
-        quiet = {"stdout": subprocess.DEVNULL, "stderr": subprocess.DEVNULL}
-        self.process = start(self.stack, self.command, env=self.env, **quiet)
+        self.process = start(self.stack, self.command, env=self.env, **QUIET)
         self.call = wait_for(lambda: connect(self.home))
 
     def start_and_settle(self) -> None:
@@ -161,12 +141,11 @@ class Node:
         return any(it["event"]["id"] == post["event"]["id"] and it["files"][0]["state"] == "here" for it in newest)
 
     def read_memory_mb(self, field: str) -> float:
-        lines = Path(f"/proc/{self.process.pid}/status").read_text().splitlines()
-        return next(int(line.split()[1]) for line in lines if line.startswith(field)) * 1024 / 1e6
+        return read_memory_mb(self.process.pid, field)
 
     def reset_peak_mb(self) -> float:
-        """Forgets the peak of memory, which opening the key file has set. Returns the present use."""
-        Path(f"/proc/{self.process.pid}/clear_refs").write_text("5")
+        """Forgets the peak of memory, and returns the present use."""
+        reset_peak(self.process.pid)
         return self.read_memory_mb("VmRSS")
 
 
@@ -252,17 +231,12 @@ def measure_load(writer: Node, reader: Node, size: int) -> None:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--program", required=True, type=os.path.abspath, help="an optimised kukuri")
+    parser = make_parser(__doc__)
     usual = os.environ.get("NOSTR_RELAY_PYTHON", ROOT / "target/relays/bin/python")
     parser.add_argument("--relay-python", default=usual, help="a Python that runs mailbox_relay.py")
     parser.add_argument("--video-bytes", type=int, default=20_000_000)
     parser.add_argument("--large-bytes", type=int, default=100 << 20)
-    parser.add_argument("--inside", action="store_true", help=argparse.SUPPRESS)
-    args = parser.parse_args()
-    if not args.inside:
-        os.execvp("unshare", ["unshare", "--net", sys.executable, *sys.argv, "--inside"])
-    subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
+    args = parse_in_namespace(parser)
     print(f"at a load of {os.getloadavg()[0]:.1f}", flush=True)
 
     line = Line()
@@ -271,8 +245,6 @@ def main() -> None:
     threading.Thread(target=asyncio.run, args=[line.run()], daemon=True).start()
     with tempfile.TemporaryDirectory() as name, contextlib.ExitStack() as stack:
         folder = Path(name)
-        (folder / "passphrase").touch(0o600)
-        (folder / "passphrase").write_text("correct horse\n")
         (folder / "relay").mkdir()
         script = ROOT / "tools/harness/mailbox_relay.py"
         relay = [args.relay_python, script, "nostr-sdk", str(INNER[RELAY_PORT]), folder / "relay"]

@@ -6,7 +6,6 @@ Needs root, for a network namespace with only a loopback. Each row of `sweep.txt
 page's HTTP API and, without a running node, its command. The worst rows come first, and a missed aim ends with 1.
 """
 
-import argparse
 import contextlib
 import http.client
 import itertools
@@ -27,7 +26,7 @@ from string import Template
 from typing import Any, Callable
 from urllib.parse import urlsplit
 
-from etcd import connect, start, wait_for
+from nodes import QUIET, connect, make_env, make_parser, parse_in_namespace, read_memory_mb, reset_peak, start, wait_for
 
 ROOT = Path(__file__).resolve().parents[2]
 SCALES = (1, 10)
@@ -103,20 +102,11 @@ class Profile:
         self.home = self.folder / "owner"
         self.numbers = itertools.count()
         self.names: dict[str, Names] = {"": {"folder": str(self.folder)}}
-        (self.folder / "passphrase").touch(0o600)
-        (self.folder / "passphrase").write_text("correct horse battery\n")
-        self.env = {
-            "HOME": str(self.folder),
-            "KUKURI_KEYRING__STORE": "file",
-            "KUKURI_KEYRING__PASSPHRASE_FILE": str(self.folder / "passphrase"),
-            "KUKURI_NETWORK__MODE": "lan",
-            "KUKURI_NETWORK__BIND": "127.0.0.1:0",
-            "KUKURI_NETWORK__PORT_MAPPING": "false",
-        }
+        self.env = make_env(self.folder)
 
     def start(self) -> None:
         command = [self.program, "--home", str(self.home), "up"]
-        self.node = start(self.stack, command, env=self.env, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        self.node = start(self.stack, command, env=self.env, **QUIET)
         self.call: Call = wait_for(lambda: connect(self.home))
 
     def stop(self) -> None:
@@ -128,10 +118,6 @@ class Profile:
         ended = subprocess.run(command, env=self.env, stdin=subprocess.DEVNULL, capture_output=True)
         if ended.returncode != 0:
             sys.exit(f"{' '.join(args)[:80]}: {ended.stderr.decode()}")
-
-    def read_peak_mb(self) -> float:
-        lines = Path(f"/proc/{self.node.pid}/status").read_text().splitlines()
-        return next(int(line.split()[1]) for line in lines if line.startswith("VmHWM")) * 1024 / 1e6
 
     def draw_text(self) -> str:
         return " ".join(self.random.choices(WORDS, k=self.random.randint(3, 20)))
@@ -256,14 +242,13 @@ def measure(program: str, seed: int, scale: int, rows: list[Row]) -> tuple[dict[
                 times[row.method, topic, "command"] = take_median(profile.time_command, row, topic)
         profile.start()
         profile.call("topic.list")
-        # Forget the peak of memory that opening the key file has set.
-        Path(f"/proc/{profile.node.pid}/clear_refs").write_text("5")
+        reset_peak(profile.node.pid)
         page = profile.sign_in()
         for row, topic in cases:
             for interface, call in [("socket", profile.call), ("page", page)]:
                 if row.params and (interface == "socket" or row.method in page_methods):
                     times[row.method, topic, interface] = take_median(profile.time_request, call, row, topic)
-        return times, profile.read_peak_mb()
+        return times, read_memory_mb(profile.node.pid, "VmHWM")
 
 
 def rate(case: Case, usual: float, large: float) -> float:
@@ -275,15 +260,10 @@ def rate(case: Case, usual: float, large: float) -> float:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--program", required=True, type=os.path.abspath, help="an optimised kukuri")
+    parser = make_parser(__doc__)
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--only", default="", help="time only the methods that begin with this")
-    parser.add_argument("--inside", action="store_true", help=argparse.SUPPRESS)
-    args = parser.parse_args()
-    if not args.inside:
-        os.execvp("unshare", ["unshare", "--net", sys.executable, *sys.argv, "--inside"])
-    subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
+    args = parse_in_namespace(parser)
     sizes = ", ".join(f"{count} {name}" for name, count in USUAL.items())
     print(f"{sizes}, and ten times that; seed {args.seed}, at a load of {os.getloadavg()[0]:.1f}", flush=True)
 
