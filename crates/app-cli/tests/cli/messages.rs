@@ -31,7 +31,8 @@ fn a_post_is_pinned_and_forwarded() {
     prints(&mika, &["pin", "family"], "at the lake");
     assert!(!ok(&mika, &["kv", "list", "family"]).out.contains("pin"));
     prints(&mika, &["pin", "family", "last", "--undo"], "unpinned");
-    says(&mika, &["pin", "family"]).check(0, &["nothing is pinned"]);
+    let none = ok(&mika, &["pin", "family"]);
+    assert_eq!(none.out + &none.err, "", "a pipe gets no advice");
 
     says(&mika, &["forward", "family", "last", "lobby"]).check(9, &["--yes"]);
     says(&mika, &["forward", "family", "last/2", "lobby"]).check(8, &["no file 2"]);

@@ -58,6 +58,7 @@ fn params(row: &Row) -> Value {
         "PreviewSize" => json!(kukuri_application::ports::PreviewSize::ALL[0]),
         "Word" => json!("welcome"),
         "WebReach" => json!("machine"),
+        "MirrorReport" => json!({}),
         other if other.starts_with("Option<") => Value::Null,
         other if other.starts_with("Vec<") => json!([]),
         _ => json!(id),

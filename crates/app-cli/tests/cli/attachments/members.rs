@@ -52,7 +52,13 @@ fn slow_who_comes_after_the_author_has_gone_gets_the_files_from_another_member()
     check_file(&aoi, "heron.png", &heron);
     check_file(&aoi, "data.bin", &data);
 
-    says(&aoi, "mute mika").check(0, &["--forget-files"]);
+    // Only a terminal gets advice.
+    #[cfg(unix)]
+    {
+        let mut terminal = crate::terminal::Terminal::start(&mut command(&aoi, "mute mika"));
+        terminal.wait_for("--forget-files");
+        assert_eq!(terminal.end(), Some(0));
+    }
     assert_eq!(json(&aoi, "mute mika --forget-files")["forgotten_files"], 2);
     assert!(says(&aoi, "file forgotten").out.contains("data.bin"));
 
