@@ -38,12 +38,13 @@ const waitForEverybody = (node: KukuriNode) =>
   expect.poll(async () => (await viewAt(node))?.mailbox?.missing, OFTEN).toEqual([]);
 
 async function attach(page: Page, files: { name: string; mimeType: string; buffer: Buffer }[]) {
-  const posts = await page.locator("main article").count();
+  const articles = page.locator("main article.post");
+  const posts = await articles.count();
   const chooser = page.waitForEvent("filechooser");
   await page.locator(".composer-clip").click();
   await (await chooser).setFiles(files);
   await page.locator(".composer-send").click();
-  await expect(page.locator("main article")).toHaveCount(posts + 1);
+  await expect(articles).toHaveCount(posts + 1);
 }
 
 /** Draws ten different photos. */
@@ -87,7 +88,7 @@ test("a voice message, a PDF and ten photos arrive without a meeting", async ({
   await ken.stop();
   expect(files.connections).toBe(0);
 
-  await open(mika, page);
+  await page.goto(mika.url + (await mika.pathOf(topic)));
   const recorder = page.locator(".recorder");
   await button(page, "Record a voice message").click();
   await expect(recorder.getByRole("timer")).toHaveText(/0:0[2-9]/);
@@ -105,7 +106,7 @@ test("a voice message, a PDF and ten photos arrive without a meeting", async ({
   await mika.stop();
 
   await ken.start();
-  await open(ken, page);
+  await page.goto(ken.url + (await ken.pathOf(topic)));
   const voice = page.locator("main .sound");
   await voice.getByRole("button", { name: "Play" }).click();
   const played = () => voice.locator("audio").evaluate((it: HTMLAudioElement) => it.currentTime);
@@ -118,12 +119,12 @@ test("a voice message, a PDF and ten photos arrive without a meeting", async ({
   await ken.stop();
 
   await mika.start();
-  await open(mika, page);
+  await page.goto(mika.url + (await mika.pathOf(topic)));
   await expect(page.locator("main .delivery").last()).toHaveAttribute("data-state", "everybody");
   await expect.poll(() => files.parts.size, OFTEN).toBe(0);
 });
 
-test("an older mailbox asks about file servers, and a refusal shows its reason", async ({
+test("an older mailbox asks about file servers, and a refusal shows its reason @long", async ({
   page,
   nodes,
   server,
@@ -159,7 +160,7 @@ test("an older mailbox asks about file servers, and a refusal shows its reason",
   await expect(page.locator(".receipts-remark")).toContainText("No file server has taken");
 });
 
-test("single commands upload, fetch and delete a file", async ({ nodes, server, files }) => {
+test("single commands upload, fetch and delete a file @long", async ({ nodes, server, files }) => {
   test.slow();
   const [mika, ken] = await family(nodes, server, settingsFor(server, files));
   const host = new URL(files.url).host;

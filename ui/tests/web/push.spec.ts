@@ -153,7 +153,7 @@ test("a tab in the background notifies without a push service @both", async ({
   await expect.poll(() => shownOn(page), OFTEN).toEqual([]);
 });
 
-test("a message is pushed only if the tab in the background does not answer", async ({
+test("a message is pushed only if the tab in the background does not answer @long", async ({
   page,
   nodes,
   service,
