@@ -26,7 +26,7 @@ fn accept(home: &Home, ticket: &str) -> Said {
 fn pair(provider: &Home, guest: &Home, kind: &str) {
     let mut adding = Running::start(&mut provider.kukuri(&["device", "add", kind]));
     accept(guest, &adding.wait_for("kukuridevice1")).check(0, &[]);
-    adding.end().check(0, &["make a new backup"]);
+    adding.end().check(0, &[]);
 }
 
 /// What one reads on a device counts as read on the other.
@@ -255,6 +255,7 @@ fn slow_a_terminal_proposes_a_full_device_and_asks_about_its_loss() {
     terminal.wait_for("waiting for the other device");
     run(phone.kukuri(&["device", "accept"]).arg(&file), "").check(0, &[]);
     terminal.wait_for("as a full device");
+    terminal.wait_for("make a new backup");
     assert_eq!(terminal.end(), Some(0));
 
     let lost = json_of(&phone, &["identity", "show"]);

@@ -184,8 +184,7 @@ fn slow_hints_repeat_the_profile_of_the_command_line_in_both_languages() {
     says(&home, &["topic", "join", "lobby"]).check(0, &[]);
     for language in ["C.UTF-8", "ja_JP.UTF-8"] {
         for (args, hint) in [
-            (&["bookmark"][..], "bookmark TOPIC ID"),
-            (&["read", "nowhere"], "topic join nowhere"),
+            (&["read", "nowhere"][..], "topic join nowhere"),
             (&["dm", "ken"], "talk PERSON"),
             (&["identity", "import"], "identity import -"),
         ] {

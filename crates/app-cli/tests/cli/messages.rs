@@ -46,7 +46,7 @@ fn a_post_is_pinned_and_forwarded() {
 #[ignore = "starts the program: cargo xtask test slow"]
 fn slow_notes_come_back_from_a_backup() {
     let mika = named("mika");
-    says(&mika, &["note"]).check(0, &["no notes"]);
+    assert_eq!(ok(&mika, &["note"]).out, "");
     prints(&mika, &["note", "milk"], "saved in @me");
     with_backup(&mika, &["backup"], &mika);
     let restored = Home::new();
@@ -55,7 +55,7 @@ fn slow_notes_come_back_from_a_backup() {
     assert_eq!(texts(&restored, "@me"), ["tea", "milk"]);
     prints(&restored, &["note"], "milk");
     ok(&restored, &["topic", "leave", "@me"]);
-    says(&restored, &["note"]).check(0, &["come back with the next one"]);
+    assert_eq!(ok(&restored, &["note"]).out, "");
     ok(&restored, &["note", "eggs", "--wait", "0"]);
     prints(&restored, &["note"], "milk");
 }

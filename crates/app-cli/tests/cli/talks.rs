@@ -312,7 +312,7 @@ fn slow_a_topic_keeps_its_spelling_and_a_post_says_which_people_have_it() {
     let (ken, _ken) = person("ken", &[peer_of(&aoi)]);
     let family = "Kitamura Family";
     let made = says(&aoi, &["topic", "create", family]).out;
-    assert!(made.contains(r#"topic invite "kitamura family""#), "{made}");
+    assert!(made.starts_with("#kitamura family is"), "{made}");
     let alone = json_of(&aoi, &["post", family, "dinner at six"]);
     let delivery = |reach, n| json!({ "reach": reach, "confirmed": n, "people": n, "files_unconfirmed_since": null });
     assert_eq!(alone["delivery"], delivery("waiting", 0));
