@@ -148,8 +148,8 @@ fn check_limits_are_rare(total: &Tally) {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test slow"]
-fn slow_equal_seeds_give_equal_runs() {
+#[ignore = "takes a minute without optimisation"]
+fn generated_runs_of_equal_seeds_are_equal() {
     let first = Run::generate(1, None);
     assert!(first.violation.is_none(), "{first}");
     assert_eq!(first, Run::generate(1, None));

@@ -251,6 +251,12 @@ fn generated_runs_with_a_crash_leave_no_part() {
     play_with_each_crash(include_str!("stories/killed_around_an_upload.txt"), "visit");
 }
 
+#[test]
+#[ignore = "takes minutes without optimisation: `cargo xtask release-check life-cycle`"]
+fn generated_runs_with_a_thousand_writes_keep_the_notice() {
+    play(include_str!("stories/a_member_writes_over_the_notice.txt"));
+}
+
 /// Plays a story with a crash after each number of commits of the act `*verb`.
 fn play_with_each_crash(story: &str, verb: &str) {
     for writes in 0.. {
@@ -266,8 +272,8 @@ fn play_with_each_crash(story: &str, verb: &str) {
 
 /// Shrunk runs that once failed.
 #[rstest]
-#[ignore = "slow: cargo xtask test slow"]
-fn slow_a_finding_stays_mended(
+#[ignore = "takes minutes without optimisation: `cargo xtask release-check life-cycle`"]
+fn generated_runs_that_once_failed_stay_mended(
     #[files("tests/life_cycle/findings/*.txt")]
     #[mode = str]
     story: &str,
