@@ -13,7 +13,7 @@ import tempfile
 import time
 from pathlib import Path
 
-from nodes import QUIET, connect, make_env, make_parser, parse_in_namespace, start, wait_for
+from nodes import QUIET, connect, make_env, make_parser, parse_in_namespace, start, wait_for, write_secret
 
 MACHINES = 5
 # The number of files, the bytes of each, and the trials.
@@ -35,7 +35,7 @@ def main() -> None:
         reloads = [folder / f"reload-{number}" for number in range(MACHINES)]
         for number, reload in enumerate(reloads):
             machine = [program, "--home", folder / f"machine-{number}"]
-            ticket = laptop("topic.invite", topic="lab", once=True)["ticket"]
+            ticket = write_secret(folder / "invite", laptop("topic.invite", topic="lab", once=True)["ticket"])
             subprocess.run([*machine, "topic", "accept", ticket, "--yes"], env=env, check=True, **QUIET)
             mirror = ["kv", "mirror", "lab", "site", folder / f"live-{number}", "--trust", "admins"]
             start(stack, [*machine, *mirror, "--reload", f"date +%s.%N > {reload}"], env=env, **QUIET)

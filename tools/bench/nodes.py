@@ -31,16 +31,20 @@ def parse_in_namespace(parser: argparse.ArgumentParser) -> argparse.Namespace:
     return args
 
 
+def write_secret(path: Path, text: str) -> str:
+    """Writes a file that only its owner can read, and returns its path."""
+    path.touch(0o600)
+    path.write_text(text)
+    return str(path)
+
+
 def make_env(folder: Path) -> dict[str, str]:
     """Returns the environment of nodes that meet on the loopback. Their passphrase is in `folder`."""
-    passphrase = folder / "passphrase"
-    passphrase.touch(0o600)
-    passphrase.write_text("correct horse battery\n")
     return {
         "HOME": str(folder),
         "PATH": os.defpath,
         "KUKURI_KEYRING__STORE": "file",
-        "KUKURI_KEYRING__PASSPHRASE_FILE": str(passphrase),
+        "KUKURI_KEYRING__PASSPHRASE_FILE": write_secret(folder / "passphrase", "correct horse battery\n"),
         "KUKURI_NETWORK__MODE": "lan",
         "KUKURI_NETWORK__BIND": "127.0.0.1:0",
         "KUKURI_NETWORK__PORT_MAPPING": "false",

@@ -26,7 +26,8 @@ from string import Template
 from typing import Any, Callable
 from urllib.parse import urlsplit
 
-from nodes import QUIET, connect, make_env, make_parser, parse_in_namespace, read_memory_mb, reset_peak, start, wait_for
+from nodes import QUIET, connect, make_env, make_parser, parse_in_namespace, read_memory_mb, reset_peak, start
+from nodes import wait_for, write_secret
 
 ROOT = Path(__file__).resolve().parents[2]
 SCALES = (1, 10)
@@ -137,7 +138,7 @@ class Profile:
         self.call_all("post", [{"topic": topic, "text": self.draw_text()} for _ in range(count)])
 
     def admit(self, topic: str, count: int) -> None:
-        ticket = self.call("topic.invite", topic=topic)["ticket"]
+        ticket = write_secret(self.folder / "invite", self.call("topic.invite", topic=topic)["ticket"])
         with ThreadPoolExecutor(2) as pool:
             list(pool.map(lambda it: self.run(["topic", "accept", ticket, "--yes"], f"member-{it}"), range(count)))
 
@@ -184,7 +185,8 @@ class Profile:
         headers = {"Content-Type": "application/json", "Origin": f"http://{origin.netloc}"}
         connection.request("POST", "/api/sign-in", json.dumps({"code": offer["code"]}), headers)
         answer = connection.getresponse()
-        headers |= {"Cookie": answer.headers["Set-Cookie"].split(";")[0], "Kukuri-Token": json.load(answer)["token"]}
+        headers["Cookie"] = answer.headers["Set-Cookie"].split(";")[0]
+        headers["Kukuri-Token"] = json.load(answer)["result"]["token"]
 
         def call(method: str, **params: Any) -> Any:
             request = {"method": method, "params": params, "id": f"{next(self.numbers):032x}"}
