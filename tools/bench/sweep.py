@@ -103,7 +103,11 @@ class Profile:
         self.home = self.folder / "owner"
         self.numbers = itertools.count()
         self.names: dict[str, Names] = {"": {"folder": str(self.folder)}}
-        self.env = make_env(self.folder)
+        # A node serves browsers only if it has a page, and the program may be built without one.
+        page = self.folder / "page"
+        page.mkdir()
+        (page / "index.html").touch()
+        self.env = make_env(self.folder) | {"KUKURI_WEB__PAGE": str(page)}
 
     def start(self) -> None:
         command = [self.program, "--home", str(self.home), "up"]
@@ -138,9 +142,10 @@ class Profile:
         self.call_all("post", [{"topic": topic, "text": self.draw_text()} for _ in range(count)])
 
     def admit(self, topic: str, count: int) -> None:
-        ticket = write_secret(self.folder / "invite", self.call("topic.invite", topic=topic)["ticket"])
-        with ThreadPoolExecutor(2) as pool:
-            list(pool.map(lambda it: self.run(["topic", "accept", ticket, "--yes"], f"member-{it}"), range(count)))
+        for number in range(count):
+            invite = self.call("topic.invite", topic=topic, once=True)
+            ticket = write_secret(self.folder / "invite", invite["ticket"])
+            self.run(["topic", "accept", ticket, "--yes"], f"member-{number}")
 
     def fill_topic(self, topic: str, counts: dict[str, int]) -> None:
         self.post_texts(topic, counts["posts"])
