@@ -27,7 +27,7 @@ export const movesEn = {
   notAgreed: "You have accepted the invite, but kukuri will ask again before it moves.",
   leftBehind: (count: number) =>
     `Some members may lack ${count === 1 ? "a message" : `${count} messages`} of yours, and the move does not bring ${count === 1 ? "it" : "them"}:`,
-  lacking: (names: readonly string[]) => `not confirmed by ${names.join(", ")}`,
+  lacking: (people: string) => `not confirmed by ${people}`,
   forward: "Forward them into the new topic. Whoever has them already sees them twice.",
   notForwarded: (count: number) =>
     `Could not forward ${count} of your messages. They are among the earlier ones.`,

@@ -29,7 +29,7 @@ export const movesJa: typeof movesEn = {
   notAgreed: "招待は受けました。移動する前に、もう一度確認します。",
   leftBehind: (count) =>
     `次の ${count} 件のメッセージは、一部のメンバーに届いていないかもしれません。移動しても引き継がれません。`,
-  lacking: (names) => `未確認：${names.join("、")}`,
+  lacking: (people) => `未確認：${people}`,
   forward: "新しいトピックに転送する（すでに届いている人には二重に表示されます）",
   notForwarded: (count) =>
     `${count} 件のメッセージを転送できませんでした。以前のメッセージの中に残っています。`,

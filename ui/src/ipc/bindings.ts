@@ -4202,8 +4202,10 @@ export type UnconfirmedMessage = {
   id: EventId;
   /** Its present text. */
   text: string;
-  /** The members who have not confirmed it. */
+  /** Up to eight of the members who have not confirmed it. */
   lacking: Array<AuthorView>;
+  /** How many more have not. */
+  unnamed?: number;
   /** Whether at least one member has confirmed it. */
   is_confirmed_by_any: boolean;
   /** When it disappears. */

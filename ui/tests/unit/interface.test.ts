@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import { INTERFACE } from "../../src/ipc/bindings";
 
 /** The number, and the hash of the bindings for which it was last considered. */
-const CONSIDERED = { interface: 1, bindings: "859c353c79d6bb5f" };
+const CONSIDERED = { interface: 1, bindings: "d68f76a182a95237" };
 
 const ADVICE =
   "The bindings have changed. Pages of earlier releases must go on working, so only add to them. " +

@@ -94,8 +94,12 @@ pub struct UnconfirmedMessage {
     pub id: EventId,
     /// Its present text.
     pub text: String,
-    /// The members who have not confirmed it.
+    /// Up to eight of the members who have not confirmed it.
     pub lacking: Vec<AuthorView>,
+    /// How many more have not.
+    #[serde(default, skip_serializing_if = "super::is_zero")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<u32>", optional))]
+    pub unnamed: u64,
     /// Whether at least one member has confirmed it.
     pub is_confirmed_by_any: bool,
     /// When it disappears.

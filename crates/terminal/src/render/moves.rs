@@ -8,7 +8,7 @@ use kukuri_domain::TopicName;
 
 use super::{
     Render, counted,
-    devices::{people, person_name},
+    devices::{join_with_and, list_names, person_name},
     safety_words,
 };
 use crate::{language::say, quoting::argument, text};
@@ -175,12 +175,16 @@ fn quote(text: &str) -> String {
 }
 
 pub(super) fn quote_unconfirmed(message: &UnconfirmedMessage) -> String {
+    let mut names = list_names(&message.lacking);
+    if message.unnamed > 0 {
+        names.push(say!("{n} more", "ほか {n} 人", n = message.unnamed));
+    }
     say!(
         "{id}  {text}  (not confirmed by {people})",
         "{id}  {text}（未確認: {people}）",
         id = message.id.short(),
         text = quote(&message.text),
-        people = people(&message.lacking)
+        people = join_with_and(&names)
     )
 }
 

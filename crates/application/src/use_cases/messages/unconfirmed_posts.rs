@@ -21,6 +21,9 @@ use crate::{
     views::UnconfirmedMessage,
 };
 
+/// The most members that are named for one message.
+const NAMED_MAX: usize = 8;
+
 impl Running {
     pub(crate) async fn show_unconfirmed(
         &self,
@@ -84,12 +87,13 @@ impl Running {
             let lacking = others
                 .iter()
                 .filter(|member| !lists.iter().all(|list| has_confirmed(member, list)));
-            let lacking = Vec::from_iter(lacking.map(|member| member.author.clone()));
+            let lacking = Vec::from_iter(lacking.map(|member| &member.author));
             (!lacking.is_empty()).then(|| UnconfirmedMessage {
                 id: post.event.id(),
                 text: post.text().to_owned(),
                 is_confirmed_by_any: lacking.len() < others.len(),
-                lacking,
+                unnamed: lacking.len().saturating_sub(NAMED_MAX) as u64,
+                lacking: lacking.into_iter().take(NAMED_MAX).cloned().collect(),
                 expires_at: post.event.expires_at(),
             })
         });

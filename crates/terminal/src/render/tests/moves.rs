@@ -67,13 +67,14 @@ fn a_move_names_who_lacks_each_message() {
     };
     assert_eq!(crate::render::moves::left_behind(&offer), None);
     offer.messages.push(UnconfirmedMessage {
+        unnamed: 3,
         expires_at: None,
         id: EventId([0xab; 32]),
         text: "dinner at six".to_owned(),
         lacking: vec![named(3, "ken"), named(4, "baba")],
         is_confirmed_by_any: true,
     });
-    let listed = "first:\n  abababab  dinner at six  (not confirmed by ken and baba)\n";
+    let listed = "first:\n  abababab  dinner at six  (not confirmed by ken, baba and 3 more)\n";
     assert!(
         move_offer(&offer).contains(listed),
         "{}",
