@@ -24,8 +24,8 @@ use tokio::sync::watch;
 use crate::{
     circles,
     convert::{
-        event_id, event_order, from_column, ids_column, number, position_of, signed_event,
-        stored_event, to_column,
+        blobs_column, event_id, event_order, from_column, ids_column, number, position_of,
+        signed_event, stored_event, to_column,
     },
     database::Database,
     limits::sizes,
@@ -160,6 +160,21 @@ pub(super) const OWN_EVENTS: &str = concat!(
     is_live!("?7"),
     "
     ORDER BY t.created_at DESC, t.ms DESC, t.id DESC"
+);
+
+const UNCONFIRMED_OWN: &str = concat!(
+    "
+    SELECT e.*
+    FROM own_events o
+    CROSS JOIN topic_events t
+        ON t.topic = o.topic AND t.created_at = o.created_at AND t.ms = o.ms AND t.id = o.id
+    CROSS JOIN events e ON e.id = o.id
+    WHERE o.topic = ?1 AND NOT (t.keyed AND t.until IS NOT NULL) AND e.kind <> ?3
+        AND NOT EXISTS (SELECT 1 FROM receipts r
+            WHERE r.topic = o.topic AND r.created_at = o.created_at AND r.ms = o.ms AND r.event = o.id
+                AND +r.peer IN (SELECT unhex(wanted.value) FROM json_each(?2) wanted))
+        AND ",
+    is_live!("?4")
 );
 
 pub(super) const SMALL_COPIES: &str = "
@@ -503,6 +518,24 @@ impl EventLog for Database {
             let events = statement.query_map(values, signed_event)?;
             let is_outside = |event: &SignedEvent| !query.written.contains(&event.order().at());
             query.fill(events.filter(|event| !event.as_ref().is_ok_and(is_outside)))
+        })
+        .await
+    }
+
+    async fn count_unconfirmed(
+        &self,
+        topic: TopicId,
+        peers: BTreeSet<PeerId>,
+        is_meant: for<'event> fn(&'event SignedEvent) -> bool,
+    ) -> Result<u64, StoreError> {
+        let now = self.now();
+        self.read(move |conn| {
+            let peers = blobs_column(peers.iter().map(|peer| &peer.0[..]));
+            let values = params![topic.0, peers, SMALL_COPY_KIND, now];
+            let mut statement = conn.prepare_cached(UNCONFIRMED_OWN)?;
+            let events = statement.query_map(values, signed_event)?;
+            let count = |event: SignedEvent| u64::from(!event.is_statement() && is_meant(&event));
+            events.map(|event| event.map(count)).sum()
         })
         .await
     }

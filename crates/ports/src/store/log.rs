@@ -230,6 +230,18 @@ pub trait EventLog: Send + Sync {
         query: OwnEvents,
     ) -> Result<Vec<SignedEvent>, StoreError>;
 
+    /// Counts those of all [own events](Self::own_events) that `is_meant` accepts, and of which none of `peers` has sent a
+    /// receipt. It leaves out small copies and statements, and keeps no event in memory.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn count_unconfirmed(
+        &self,
+        topic: TopicId,
+        peers: BTreeSet<PeerId>,
+        is_meant: for<'event> fn(&'event SignedEvent) -> bool,
+    ) -> Result<u64, StoreError>;
+
     /// The stored events that may be [small copies](kukuri_domain::mailbox::SmallCopy) for a post: those of that
     /// kind with its author and its time, live or not. At most
     /// [`POST_FILES_MAX`](kukuri_domain::limits::POST_FILES_MAX), in the order of their ids.

@@ -350,6 +350,13 @@ async fn receipts_name_the_holders_of_own_events(store: &impl EventLog) {
     assert_eq!(holders(TOPIC, 9).await, expected);
     assert_eq!(holders(TOPIC, 1).await, [one.clone(), one, nobody, None]);
     assert_eq!(holders(OTHER, 9).await, [None, None, None, None]);
+
+    for (peers, expected) in [(vec![], 3), (vec![second], 2), (vec![first, second], 1)] {
+        let count = store.count_unconfirmed(TOPIC, BTreeSet::from_iter(peers), |_| true);
+        assert_eq!(count.await.expect("count_unconfirmed"), expected);
+    }
+    let count = store.count_unconfirmed(TOPIC, BTreeSet::new(), |it| it.content() == "event 1");
+    assert_eq!(count.await.expect("count_unconfirmed"), 1);
 }
 
 async fn only_local_commits_are_written_here(store: &impl EventLog) {

@@ -295,6 +295,25 @@ impl EventLog for MemoryStore {
         })
     }
 
+    async fn count_unconfirmed(
+        &self,
+        topic: TopicId,
+        peers: BTreeSet<PeerId>,
+        is_meant: for<'event> fn(&'event SignedEvent) -> bool,
+    ) -> Result<u64, StoreError> {
+        let query = OwnEvents {
+            written: UnixMs(0)..UnixMs(u64::MAX),
+            also: BTreeSet::new(),
+            are_small_copies: false,
+            bytes_max: usize::MAX,
+        };
+        let events = self.own_events(topic, query).await?.into_iter();
+        let ids = events.filter(is_meant).map(|event| event.id()).collect();
+        let receipts = self.receipts(topic, ids, u32::MAX).await?.into_values();
+        let unconfirmed = receipts.filter(|all| all.iter().all(|it| !peers.contains(&it.peer)));
+        Ok(unconfirmed.count() as u64)
+    }
+
     async fn small_copies(
         &self,
         topic: TopicId,

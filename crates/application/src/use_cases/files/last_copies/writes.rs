@@ -3,8 +3,6 @@
 //! A sync fails while there are such writes, and front ends name them before the user erases the profile. A copy in a
 //! mailbox does not count, because it expires. Neither does the receipt of a removed device, which may be with a thief.
 
-use std::collections::BTreeSet;
-
 use kukuri_domain::{
     AuthorId, EntryKey, PeerId, SignedEvent, TopicId, UnixMs,
     event::{is_message_part, membership::is_deletion},
@@ -22,12 +20,9 @@ use crate::{
         talks::{Talk, all_talks},
         unsent::list_unsent,
     },
-    ports::{EventStore, OwnEvents, Receipt, TopicBook},
+    ports::{EventStore, TopicBook},
     views::UndeliveredView,
 };
-
-/// How many bytes of the user's newest events in a topic are checked. That is about 50,000 short ones.
-const CHECKED_BYTES_MAX: usize = 32 << 20;
 
 /// Whether the topic has another person. That of a direct message (a *talk*) is no member until it has opened.
 pub(crate) fn has_recipient(me: AuthorId, roster: &Roster, talk: Option<&Talk>) -> bool {
@@ -56,21 +51,13 @@ async fn count_unconfirmed(
     topic: TopicId,
     roster: &Roster,
 ) -> Result<u64, Failure> {
-    let query = OwnEvents {
-        written: UnixMs(0)..UnixMs(u64::MAX),
-        also: BTreeSet::new(),
-        are_small_copies: false,
-        bytes_max: CHECKED_BYTES_MAX,
-    };
-    let events = store.own_events(topic, query).await?.into_iter();
-    let ids = events.filter(is_users).map(|event| event.id()).collect();
-    let receipts = store.receipts(topic, ids, u32::MAX).await?;
-    let is_held = |receipts: &[Receipt]| receipts.iter().any(|it| roster.state.has_place(it.peer));
-    let mut count = receipts.values().filter(|it| !is_held(it)).count();
+    let devices = roster.state.places.iter().map(|place| place.endpoint);
+    let counting = store.count_unconfirmed(topic, devices.collect(), is_users);
+    let mut count = counting.await?;
     if roster.is_pending && roster.heard_by_own_device.is_none() {
-        count += roster.unheard.len();
+        count += roster.unheard.len() as u64;
     }
-    Ok(count as u64)
+    Ok(count)
 }
 
 /// Whether the user has asked for this event. The node writes others by itself, and writes them again if they are lost.
