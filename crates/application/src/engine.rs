@@ -78,7 +78,7 @@ use std::{
     time::Duration,
 };
 
-use futures_util::future::BoxFuture;
+use futures_util::future::{BoxFuture, join_all};
 use kukuri_domain::{
     AuthorId, TopicId, TopicKeys, TopicName, UnixMs,
     event::{Meaning, Profile, next_own_at},
@@ -338,7 +338,7 @@ impl Engine {
                     let group = groups.remove(&topic.id);
                     self.resume_now(topic.id, group)
                 });
-                let resumed = futures_util::future::join_all(resumed).await;
+                let resumed = join_all(resumed).await;
                 for (topic, resumed) in topics.iter().zip(resumed) {
                     if let Err(error) = resumed {
                         tracing::warn!(topic = %topic.id.short(), %error, "a topic was not joined");
@@ -597,8 +597,11 @@ impl Engine {
         let now = ports.clock.now().unix;
         record_own_profile(ports.store.as_ref(), author, profile.clone(), now).await?;
         self.inner.audience.set_name(author, profile.name());
-        for topic in self.topics() {
-            topic.tell_profile(&profile).await?;
+        // Side by side, the topics share their commits.
+        let topics = self.topics();
+        let telling = Vec::from_iter(topics.iter().map(|topic| topic.tell_profile(&profile)));
+        for told in join_all(telling).await {
+            told?;
         }
         Ok(())
     }
@@ -708,9 +711,8 @@ impl Engine {
                 .map(|(_, joined)| joined)
                 .collect();
             let farewells = std::mem::take(&mut *lock(&self.inner.farewells));
-            let topics = futures_util::future::join_all(all.into_iter().map(finish));
-            let farewells =
-                futures_util::future::join_all(farewells.into_values().map(Hidden::end));
+            let topics = join_all(all.into_iter().map(finish));
+            let farewells = join_all(farewells.into_values().map(Hidden::end));
             futures_util::future::join(topics, farewells).await;
             if timeout(SAVE_PATIENCE, self.presence().save())
                 .await

@@ -3,7 +3,7 @@
 //! In a moderated public topic, the counts of posts depend on the *scope*: `Circle` counts only what approved people
 //! wrote, and `Plain` counts everything. The topic that the user's own devices share is never listed.
 
-use futures_util::{StreamExt as _, TryStreamExt as _, stream};
+use futures_util::{StreamExt as _, TryStreamExt as _, future::try_join_all, stream};
 use kukuri_domain::{TopicRef, topic::Visibility};
 
 use crate::{
@@ -18,13 +18,33 @@ use crate::{
 /// The number of topics whose views are read concurrently. Each waits for its actor and for the database.
 pub(crate) const VIEWS_AT_ONCE: usize = 16;
 
+/// The number of topics in each part of a list. The parts are built side by side, because each read waits for a thread.
+const PART_TOPICS: usize = 32;
+
+/// Builds the views of `topics` part by part, and keeps their order.
+async fn build_in_parts<T, F>(
+    topics: Vec<T>,
+    build: impl Fn(Vec<T>) -> F,
+) -> Result<Vec<TopicView>, Failure>
+where
+    F: Future<Output = Result<Vec<TopicView>, Failure>>,
+{
+    let mut topics = topics.into_iter();
+    let mut parts = Vec::new();
+    while topics.len() > 0 {
+        parts.push(build(topics.by_ref().take(PART_TOPICS).collect()));
+    }
+    Ok(try_join_all(parts).await?.into_iter().flatten().collect())
+}
+
 impl Local {
     pub(crate) async fn list_topic_views(&self) -> Result<Vec<TopicView>, Failure> {
         let mut views = match self {
             Self::Running(node) => node.list_topic_views().await?,
             Self::Stored(stored) => stored.list_topic_views().await?,
         };
-        self.add_last_posts(&mut views).await?;
+        let parts = views.chunks_mut(PART_TOPICS);
+        try_join_all(Vec::from_iter(parts.map(|part| self.add_last_posts(part)))).await?;
         Ok(views)
     }
 
@@ -61,7 +81,7 @@ impl Running {
             .map(|handle| async move { self.engine.skip_ended(handle.state().await) });
         let states: Vec<Option<_>> = states.buffered(VIEWS_AT_ONCE).try_collect().await?;
         let states = Vec::from_iter(states.into_iter().flatten());
-        self.build_topic_views(states).await
+        build_in_parts(states, |part| self.build_topic_views(part)).await
     }
 }
 
@@ -69,7 +89,7 @@ impl Stored {
     pub(crate) async fn list_topic_views(&self) -> Result<Vec<TopicView>, Failure> {
         let mut topics = self.list_joined().await?;
         topics.retain(|it| !(it.visibility == Visibility::Private && it.name.is_of_devices()));
-        self.build_topic_views(topics).await
+        build_in_parts(topics, |part| self.build_topic_views(part)).await
     }
 }
 
@@ -78,7 +98,7 @@ mod tests {
     use futures_util::FutureExt as _;
     use kukuri_domain::TopicName;
 
-    use super::VIEWS_AT_ONCE;
+    use super::{PART_TOPICS, VIEWS_AT_ONCE};
     use crate::{
         Client, Code,
         testing::{network::Hub, pairing::FakeLink, profile::FakeProfile},
@@ -107,6 +127,24 @@ mod tests {
         client.leave(last).await.expect("left");
         assert_eq!(topics.await.expect("listed").len(), VIEWS_AT_ONCE);
         assert!(peers.await.expect("listed").is_empty());
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_list_of_several_parts_keeps_its_order_and_its_last_posts() {
+        let profile = FakeProfile::default();
+        let node = profile.start(&Hub::new(), &FakeLink::default()).await;
+        let names = Vec::from_iter((0..=PART_TOPICS).map(|n| format!("t{n:02}")));
+        for text in &names {
+            let name: TopicName = text.parse().expect("a name");
+            node.client
+                .create_private(name.clone())
+                .await
+                .expect("founded");
+            node.client.post(&name, text).await.expect("posted");
+        }
+        let views = node.client.topics().await.expect("listed").into_iter();
+        let texts = views.filter_map(|view| Some(view.last_post?.text().to_owned()));
+        assert_eq!(Vec::from_iter(texts), names);
     }
 
     #[tokio::test(start_paused = true)]
