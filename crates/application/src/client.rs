@@ -253,7 +253,6 @@ impl Client {
             safety_words: Default::default(),
             founded_names: Default::default(),
             joined: Default::default(),
-            move_offers: Default::default(),
             shared_titles: Default::default(),
         };
         Local::Stored(Arc::new(stored)).client()

@@ -31,7 +31,7 @@ use crate::{
         devices::{
             Devices,
             browsers::{BrowserServices, Browsers},
-            recovery::{Recovery, notices::Offer},
+            recovery::Recovery,
         },
         files::{FileServerServices, FileServices, Files, Library},
         mailbox::{MailboxServices, Mailboxes},
@@ -153,9 +153,7 @@ pub(crate) struct Stored {
     pub(crate) founded_names: FoundedNames,
     /// A cache of the joined topics, in which each request that names a topic looks it up.
     pub(crate) joined: Cached<Vec<JoinedTopic>>,
-    /// Caches of what the view of one topic needs to know about all the others: which of them offer to replace another,
-    /// and the titles that their admins have given them.
-    pub(crate) move_offers: Cached<Vec<Offer>>,
+    /// A cache of the titles that admins have given their topics. The view of one topic compares its title with them.
     pub(crate) shared_titles: Cached<Arc<BTreeMap<TopicId, String>>>,
 }
 
@@ -320,7 +318,6 @@ impl Running {
                 safety_words: Default::default(),
                 founded_names: Default::default(),
                 joined: Default::default(),
-                move_offers: Default::default(),
                 shared_titles: Default::default(),
             },
             engine,

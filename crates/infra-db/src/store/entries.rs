@@ -63,6 +63,10 @@ pub(super) const WRITES: &str = "
     ORDER BY w.ms DESC, w.counter DESC, w.author DESC, w.id DESC
     LIMIT ?3";
 
+const WITH_KEY: &str = "
+    SELECT t.topic FROM topic_totals t
+    WHERE EXISTS (SELECT 1 FROM entry_writes w WHERE w.topic = t.topic AND w.key = ?1)";
+
 /// Rows of `events` are numbered as they are stored, and `VACUUM` keeps their order.
 const LAST_ARRIVED: &str = "
     SELECT e.*, o.sent_to, o.held_by
@@ -155,6 +159,14 @@ impl EntryStore for Database {
     ) -> Result<Vec<StoredEntry>, StoreError> {
         self.read(move |conn| writes(conn, topic, &key, limit))
             .await
+    }
+
+    async fn topics_with_key(&self, key: EntryKey) -> Result<BTreeSet<TopicId>, StoreError> {
+        let found = self.read(move |conn| {
+            let read = |row: &Row<'_>| row.get(0).map(TopicId);
+            sql::rows(conn, WITH_KEY, [key.as_str().as_bytes()], read)
+        });
+        Ok(BTreeSet::from_iter(found.await?))
     }
 
     async fn last_arrived_writes(

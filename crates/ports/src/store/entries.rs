@@ -1,5 +1,7 @@
 //! Entries: the key-value state that results from the writes in the log.
 
+use std::collections::BTreeSet;
+
 use async_trait::async_trait;
 use kukuri_domain::{AuthorId, EntryKey, Hlc, SignedEvent, TopicId, UnixMs};
 
@@ -61,6 +63,12 @@ pub trait EntryStore: Send + Sync {
         key: EntryKey,
         limit: u32,
     ) -> Result<Vec<StoredEntry>, StoreError>;
+
+    /// The topics that have any write to this key, winning or not.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn topics_with_key(&self, key: EntryKey) -> Result<BTreeSet<TopicId>, StoreError>;
 
     /// Returns each author's last `limit` writes to a key, winning or not, in the order of arrival.
     /// No author can push out another's writes, and the writes' own timestamps play no part.

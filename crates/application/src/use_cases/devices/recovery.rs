@@ -36,7 +36,7 @@ mod gate;
 mod mailbox_holds;
 mod moving;
 mod new_keys;
-pub(crate) mod notices;
+mod notices;
 mod record;
 mod recreating;
 mod requests;

@@ -117,6 +117,14 @@ async fn writes_are_found_by_their_arrival(store: &impl EventStore) {
         revisions(&last.expect("last_arrived_writes")),
         [0, 2, 3].map(|at| writes[at].id())
     );
+    for (name, expected) in [
+        ("k", vec![TOPIC]),
+        ("other", vec![TOPIC]),
+        ("o", Vec::new()),
+    ] {
+        let topics = store.topics_with_key(key(name)).await;
+        assert_eq!(Vec::from_iter(topics.expect("topics_with_key")), expected);
+    }
 }
 
 async fn own_writes_are_found_although_they_have_lost(store: &impl EventStore) {

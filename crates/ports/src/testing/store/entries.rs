@@ -50,6 +50,13 @@ impl EntryStore for MemoryStore {
         self.read_all(|state| state.entry_writes(topic, &key, limit))
     }
 
+    async fn topics_with_key(&self, key: EntryKey) -> Result<BTreeSet<TopicId>, StoreError> {
+        self.read_all(|state| {
+            let has_it = |id: &TopicId| state.writes(*id).into_iter().any(|((it, _), _)| it == key);
+            state.topics.keys().copied().filter(has_it).collect()
+        })
+    }
+
     async fn last_arrived_writes(
         &self,
         topic: TopicId,

@@ -70,10 +70,14 @@ pub(super) fn notice_value(reported_at: UnixMs) -> String {
 impl Notices<'_> {
     /// Lists the offers whose old and new topic are both joined, and whose author is an owner of both.
     pub(crate) async fn list_offers(&self) -> Result<Vec<Offer>, StoreError> {
+        let mut offers = Vec::new();
+        let offering = self.store.topics_with_key(key(OFFER_KEY)).await?;
+        if offering.is_empty() {
+            return Ok(offers);
+        }
         let mut joined = self.book.list_joined().await?;
         joined.retain(can_be_recreated);
-        let mut offers = Vec::new();
-        for new in &joined {
+        for new in joined.iter().filter(|it| offering.contains(&it.id)) {
             for write in self.writes(new.id, OFFER_KEY).await? {
                 let named = named_topic(&write.event).filter(|id| *id != new.id);
                 let Some(old) = joined.iter().find(|old| Some(old.id) == named) else {

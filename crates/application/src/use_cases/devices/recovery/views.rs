@@ -34,9 +34,7 @@ impl Stored {
     ) -> Result<BTreeMap<TopicId, MoveDetails>, Failure> {
         let mut details = BTreeMap::new();
         if !groups.is_empty() {
-            let notices = self.notices();
-            let read = || notices.list_offers();
-            let offers = self.move_offers.get(self.book.as_ref(), read).await?;
+            let offers = self.notices().list_offers().await?;
             for &topic in groups {
                 let replaced = self.find_warning(topic, &offers).await?.map(Box::new);
                 let replaces = self.find_old_topic(topic, &offers).await?.map(Box::new);

@@ -66,8 +66,11 @@ impl Stored {
     /// Reads the title of each joined topic whose admins have set one.
     async fn read_shared_titles(&self) -> Result<Arc<BTreeMap<TopicId, String>>, Failure> {
         let mut titles = BTreeMap::new();
+        let key = EntryKey::new(TITLE_KEY).map_err(Failure::unexpected)?;
+        let titled = self.store.topics_with_key(key).await?;
         for topic in self.list_joined().await? {
-            if topic.visibility == Visibility::Private && !is_talk_name(&topic.name) {
+            let is_group = topic.visibility == Visibility::Private && !is_talk_name(&topic.name);
+            if is_group && titled.contains(&topic.id) {
                 let title = self.find_shared_texts(topic.id, &[TITLE_KEY]).await?.title;
                 titles.extend(title.map(|title| (topic.id, title.text)));
             }
