@@ -294,6 +294,13 @@ pub const GROUPS: &[Group] = &[
         check: Check::Alone(|run| web::test_with_site(run, &["web:site"])),
     },
     Group {
+        name: "heavy",
+        about: "the tests that take minutes each: the examples of the help, many kills, a hundred members",
+        needs: &[C_COMPILER, JQ, PYTHON],
+        stage: Stage::Release,
+        check: Check::Alone(|run| system_tests(run, &["heavy"], "all()")),
+    },
+    Group {
         name: "sim-fidelity",
         about: "the simulator behaves like real nodes",
         needs: &[C_COMPILER],

@@ -164,8 +164,8 @@ async fn a_pair_survives(seed: u64) -> anyhow::Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-#[ignore = "slow: cargo xtask test slow"]
-async fn slow_fifty_kills_in_the_middle_of_a_sync_lose_and_double_nothing() -> anyhow::Result<()> {
+#[ignore = "takes minutes: cargo xtask release-check heavy"]
+async fn heavy_fifty_kills_in_the_middle_of_a_sync_lose_and_double_nothing() -> anyhow::Result<()> {
     let (first, second) = tokio::join!(a_pair_survives(1), a_pair_survives(2));
     first.and(second)
 }

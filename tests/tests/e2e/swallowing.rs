@@ -177,8 +177,8 @@ async fn a_deaf_member_is_healed(claim: Claim) -> anyhow::Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-#[ignore = "slow: cargo xtask test slow"]
-async fn slow_a_member_whose_neighbours_swallow_everything_joins_through_others()
+#[ignore = "takes minutes: cargo xtask release-check heavy"]
+async fn heavy_a_member_whose_neighbours_swallow_everything_joins_through_others()
 -> anyhow::Result<()> {
     let (told, untold) = tokio::join!(
         a_deaf_member_is_healed(Claim::Everything),

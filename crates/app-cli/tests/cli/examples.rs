@@ -511,8 +511,8 @@ fn slow_those_of_the_readme_and_the_guide_run() {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test slow"]
-fn slow_those_of_the_help_run() {
+#[ignore = "takes minutes: cargo xtask release-check heavy"]
+fn heavy_those_of_the_help_run() {
     let help = of_help(&page("docs/reference/cli.md"));
     assert!(help.len() > 30, "the page was not understood");
     let readings = help.into_iter().map(|(name, examples)| Reading {

@@ -350,8 +350,8 @@ fn slow_the_second_run_destroys_nothing_with_a_node() {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test slow"]
-fn slow_the_second_run_destroys_nothing_without_a_node() {
+#[ignore = "takes minutes: cargo xtask release-check heavy"]
+fn heavy_the_second_run_destroys_nothing_without_a_node() {
     check_twice(Node::PerCommand);
 }
 

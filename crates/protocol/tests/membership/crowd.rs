@@ -3,8 +3,8 @@
 use crate::world::World;
 
 #[test]
-#[ignore = "slow: cargo xtask test slow"]
-fn slow_a_hundred_members_hear_of_a_removal() {
+#[ignore = "takes minutes: cargo xtask release-check heavy"]
+fn heavy_a_hundred_members_hear_of_a_removal() {
     let mut world = World::with_crowd(7, 100);
     world.loss = 0.05;
     let before = world.nodes[0].sends_in;
