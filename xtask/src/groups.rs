@@ -826,6 +826,7 @@ mod tests {
             "powershell_",
             "desktop_",
             "alone_",
+            "heavy_",
             "lab_",
             "nostr_",
             "foreign_",
