@@ -135,11 +135,13 @@ export const devicesEn = {
       `This topic waits until the lost device of ${all(names)} is shut out too.`,
     stopWaiting: {
       when: "Until a device has received it, that device may still pass messages to the thief. You can stop waiting if you accept that risk.",
+      whenInvites:
+        "Until then, the thief may come in by an invite. If no admin can be reached, you can stop waiting.",
       do: "Stop waiting",
     },
     /** Without names, only the user's own devices had not answered. */
     ended: (names: readonly string[]) =>
-      `Ended by you, before every device of ${names.length === 0 ? "yours" : all(names)} had received the change.`,
+      `Ended by you, while it was still waiting for ${names.length === 0 ? "your devices" : all(names)}.`,
     left: {
       why: "This topic was left shortly before you reported the theft. The thief may have done that, and may still read there.",
       steps: {

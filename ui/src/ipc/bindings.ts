@@ -401,7 +401,7 @@ export type ChecklistLine = {
    * cannot see who is in it, so the line is open until the user ends it.
    */
   is_left?: boolean;
-  /** Whether `topic.end_line` can end the line: it waits only for devices, or its topic was left. */
+  /** Whether `topic.end_line` can end the line: it waits only for devices or an admin, or its topic was left. */
   can_end?: boolean;
   /** Whether the user has ended the line, although the people in `unheard` had not confirmed the removal. */
   is_ended?: boolean;

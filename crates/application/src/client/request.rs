@@ -586,8 +586,8 @@ requests! {
     "topic.all_clear" [Window, Browser] TopicAllClear { topic: TopicRef, code: String } -> (),
     pub fn give_all_clear = local.node()?.give_all_clear(&topic, &code);
 
-    /// Ends the topic's line of the checklist, if it waits only for devices or the topic was left. The devices that
-    /// have not heard of the theft may still serve the thief.
+    /// Ends the topic's line of the checklist, if it waits only for devices or an admin, or the topic was left. A
+    /// device that has not heard of the theft may still serve the thief, and an unrevoked invite may let him in.
     ///
     /// # Errors
     /// [`Code::Refused`] if the topic has no such line; [`Code::NotJoined`], [`Code::NoNode`].

@@ -199,7 +199,7 @@ pub struct ChecklistLine {
     /// cannot see who is in it, so the line is open until the user ends it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_left: bool,
-    /// Whether `topic.end_line` can end the line: it waits only for devices, or its topic was left.
+    /// Whether `topic.end_line` can end the line: it waits only for devices or an admin, or its topic was left.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub can_end: bool,
     /// Whether the user has ended the line, although the people in `unheard` had not confirmed the removal.
@@ -263,6 +263,14 @@ impl ChecklistLine {
             }
             Cure::ShutOut => LineState::Partly,
             _ => LineState::Open,
+        }
+    }
+
+    /// Lists the admins of whom one has to revoke the invites, because this device cannot.
+    pub fn awaited_admins(&self) -> &[AuthorView] {
+        match &self.open_invites {
+            Some(invites) if !invites.can_revoke => &invites.admins,
+            _ => &[],
         }
     }
 

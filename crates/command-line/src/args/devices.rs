@@ -153,8 +153,8 @@ pub enum DeviceCommand {
     #[command(after_help = LIST_EXAMPLES)]
     List {
         #[arg(help = pick(
-            "End this topic's line of the checklist, if it waits only for devices or the topic was left",
-            "このトピックのチェックリストの項目を終了する（デバイスの応答だけを待っている項目か、退出済みのトピックの項目）",
+            "End this topic's line of the checklist, if it waits only for devices or an admin, or the topic was left",
+            "このトピックのチェックリストの項目を終了する（デバイスや管理者だけを待っている項目か、退出済みのトピックの項目）",
         ))]
         #[arg(long, value_name = "TOPIC")]
         end_line: Option<String>,

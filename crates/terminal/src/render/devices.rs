@@ -536,6 +536,13 @@ fn end_line(line: &ChecklistLine) -> String {
             id = line.topic_id.short()
         );
     }
+    if line.open_invites.is_some() {
+        return say!(
+            "Until then, the thief may come in by an invite. If no admin can be reached, you can stop waiting: kukuri device list --end-line id:{id}",
+            "それまでは、盗んだ人が招待を使って参加するおそれがあります。管理者と連絡が取れない場合は、待つのをやめられます: kukuri device list --end-line id:{id}",
+            id = line.topic_id.short()
+        );
+    }
     say!(
         "A device that has not heard may still serve the thief. To stop waiting all the same: kukuri device list --end-line id:{id}",
         "まだ伝わっていないデバイスは、盗んだ人にメッセージを渡すおそれがあります。それでも待つのをやめるには: kukuri device list --end-line id:{id}",
@@ -581,8 +588,8 @@ fn shut_out(line: &ChecklistLine) -> String {
     let unheard = people(&line.unheard);
     match (line.heard.len(), line.unheard.len()) {
         _ if line.is_ended => say!(
-            "ended by you, without an answer from every device of {unheard}",
-            "あなたが終了しました。{unheard} には、応答のないデバイスがありました",
+            "ended by you, while it was still waiting for {unheard}",
+            "あなたが終了しました。その時点では、まだ {unheard} を待っていました",
             unheard = unheard
         ),
         _ if line.awaits_own_devices => say!(
@@ -754,7 +761,7 @@ mod tests {
         line.is_ended = true;
         assert_eq!(
             checklist_line(&line, false),
-            "[x] #family: ended by you, without an answer from every device of ken"
+            "[x] #family: ended by you, while it was still waiting for ken"
         );
     }
 

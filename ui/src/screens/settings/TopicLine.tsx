@@ -99,7 +99,8 @@ function EndLine({ line }: { line: ChecklistLine }) {
   const { left, stopWaiting } = useText().devices.checklist;
   const { isBusy, error, ask } = useAsking();
   if (line.can_end !== true) return null;
-  const p = line.is_left === true ? left.end : stopWaiting;
+  const when = line.open_invites === undefined ? stopWaiting.when : stopWaiting.whenInvites;
+  const p = line.is_left === true ? left.end : { when, do: stopWaiting.do };
   const end = () => useDevices.getState().endLine(line.topic_id);
   return (
     <>

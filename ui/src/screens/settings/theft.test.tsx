@@ -70,7 +70,9 @@ it("open invites are revoked in one step, or by whom the line names", async () =
   checklist.getByText(/may have read 2\sinvites/);
   await press("Revoke all invites");
   expect(argsOf(mock, "topic.revoke")).toEqual([{ topic: TOPIC, invite: null, since: null }]);
-  await show({ lines: [{ ...LINE, open_invites: { ...open_invites, can_revoke: false } }] });
+  const ofAdmin = { ...open_invites, can_revoke: false };
+  await show({ lines: [{ ...LINE, open_invites: ofAdmin, can_end: true }] });
+  checklist.getByText(/^Until then, the thief may come in by an invite/);
   checklist.getByText(/^Ask .Ken.* to revoke/);
   expect(checklist.queryByRole("button")).toBeNull();
 });
@@ -137,7 +139,7 @@ it("a line that waits for devices is not done, and once ended does not say shut 
   expect(argsOf(mock, "topic.end_line")).toEqual([{ topic: TOPIC }]);
   await show({ lines: [{ ...line, is_ended: true }] });
   checklist.getByRole("heading", { name: "Checklist done" });
-  checklist.getByText(/^Ended by you, before every device of .Ken/);
+  checklist.getByText(/^Ended by you, while it was still waiting for .Ken/);
   expect(checklist.queryByText(/shut out/)).toBeNull();
   expect(document.querySelector(".checklist .status-icon-done")).toBeNull();
   expect(checklist.queryByRole("button")).toBeNull();

@@ -13,7 +13,7 @@ type DevicesStore = Followed & {
   error: AppError | null;
   /** Ends the warning that has this code. */
   giveAllClear: (topic: string, code: string) => Promise<void>;
-  /** Ends a line that waits only for devices, or whose topic was left. */
+  /** Ends a line that waits only for devices or an admin, or whose topic was left. */
   endLine: (topic: string) => Promise<void>;
 };
 

@@ -70,8 +70,8 @@ problems! {
             "no warning of this topic has that code; it has ended, or more has come in since",
             "このトピックに、そのコードの警告はありません。すでに解除されたか、その後に内容が変わっています";
         NoLineToEnd => Refused,
-            "the checklist has no line of this topic that can be ended; only one that waits for devices, or whose topic was left, can",
-            "このトピックには、終了できるチェックリストの項目がありません。終了できるのは、デバイスの応答だけを待っている項目と、退出済みのトピックの項目です";
+            "the checklist has no line of this topic that can be ended; only one that waits for devices or an admin, or whose topic was left, can",
+            "このトピックには、終了できるチェックリストの項目がありません。終了できるのは、デバイスや管理者だけを待っている項目と、退出済みのトピックの項目です";
         NoKeyRequest => NotFound,
             "no request of this person for a new key is waiting here",
             "この人からの新しい鍵のリクエストは、ここには届いていないか、すでに確認済みです",

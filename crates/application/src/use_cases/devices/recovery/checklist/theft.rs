@@ -13,7 +13,8 @@
 //! 5. The user has paired each of her other devices again or removed it, and no other theft is open in the topic
 //!    (`waits`).
 //!
-//! Waiting never ticks a line. If only the last two conditions are missing, the user can end it instead.
+//! Waiting never ticks a line. The user can end it instead if only other people or devices can take the next step:
+//! the last two conditions are missing, or an admin has to revoke the invites, who may be gone for good.
 //!
 //! A thief can also make the user's devices leave a topic. So one that was left shortly before the report has a line
 //! too, which only the user can end.
@@ -228,7 +229,7 @@ impl Recovery {
         } else {
             waits.apply_to(line, me);
         }
-        line.can_end = line.state() == LineState::Partly;
+        line.can_end = line.state() == LineState::Partly || !line.awaited_admins().is_empty();
         if line.state() == LineState::Done {
             self.store_tick(line, record).await?;
         }
@@ -348,7 +349,7 @@ impl Recovery {
         Ok(lines)
     }
 
-    /// Ends a line that waits only for devices, or whose topic was left.
+    /// Ends a line that waits only for devices or an admin, or whose topic was left.
     pub(crate) async fn end_line(&self, topic: TopicId) -> Result<(), Failure> {
         let record = self.devices.record().await?;
         let mut lines = self.checklist().await?.lines.into_iter();

@@ -36,7 +36,7 @@ pub(super) struct Tick {
     /// while a thief's copy, whose removal is dated like the theft, does not.
     pub(super) removals: Vec<(UnixMs, Option<Loss>)>,
     heard: Vec<AuthorId>,
-    /// The people for whose devices the user has stopped waiting. Empty unless she has ended the line.
+    /// The people for whom the user has stopped waiting. Empty unless she has ended the line.
     unheard: Vec<AuthorId>,
 }
 
@@ -68,11 +68,17 @@ impl LineRecord {
 impl Tick {
     /// The tick of a line as it is now, for all of the record's removals.
     pub(super) fn of(line: &ChecklistLine, record: &Record) -> Self {
-        let keys = |people: &[AuthorView]| people.iter().map(|it| it.pubkey).collect();
+        let mut unheard = Vec::from_iter(line.unheard.iter().map(|it| it.pubkey));
+        for admin in line.awaited_admins() {
+            if !unheard.contains(&admin.pubkey) {
+                unheard.push(admin.pubkey);
+            }
+        }
+        let heard = line.heard.iter().map(|it| it.pubkey);
         Self {
             removals: record.removed.values().map(|it| (it.at, it.loss)).collect(),
-            heard: keys(&line.heard),
-            unheard: keys(&line.unheard),
+            heard: heard.filter(|it| !unheard.contains(it)).collect(),
+            unheard,
         }
     }
 

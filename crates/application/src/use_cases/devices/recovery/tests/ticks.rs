@@ -207,6 +207,7 @@ async fn an_ended_invite_needs_revoking_and_every_device_must_hear_of_that() {
     mika.lose_phone(STOLEN).await;
     let open = mika.settled_line().await.open_invites.expect("one is open");
     assert!(open.count == 1 && open.can_revoke);
+    assert!(mika.client.end_line(name("family")).await.is_err());
     mika.set_connected(&ken, false);
     mika.revoke_all().await;
     let line = mika.settled_line().await;
@@ -239,6 +240,25 @@ async fn waiting_for_a_second_device_ticks_nothing_until_the_user_ends_the_line(
     let line = mika.settled_line().await;
     assert!(line.is_ended && !line.can_end);
     assert_eq!(keys(&line.unheard), [ken.client.author()]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_line_that_waits_for_an_admin_to_revoke_can_be_ended() {
+    let [mika, ken] = family().await;
+    let invited = mika.client.invite(name("family"), false, None).await;
+    invited.expect("invited");
+    sleep(CATCH_UP_WITHIN).await;
+    ken.lose_phone(STOLEN).await;
+    let line = ken.settled_line().await;
+    let admin = mika.client.author();
+    assert_eq!(keys(line.awaited_admins()), [admin]);
+    assert!(line.is_open() && line.can_end);
+    drop(mika);
+
+    ken.client.end_line(name("family")).await.expect("ended");
+    let line = ken.settled_line().await;
+    assert!(line.is_ended && !ken.list().await.checklist.warns());
+    assert_eq!((keys(&line.heard), keys(&line.unheard)), (vec![], vec![admin]));
 }
 
 #[tokio::test(start_paused = true)]
