@@ -1004,6 +1004,7 @@ impl Actor {
             match topic.keeper() {
                 None => topic.hand_to_circle(events, arrival).await,
                 Some(keeper) if events.iter().any(|event| event.circle().is_some()) => {
+                    keeper.mark_stale();
                     keeper.labelled.notify_one();
                 }
                 Some(_) => {}

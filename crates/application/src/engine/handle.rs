@@ -9,7 +9,10 @@
 
 use std::{
     collections::BTreeMap,
-    sync::{Arc, PoisonError, Weak, atomic::AtomicU64},
+    sync::{
+        Arc, PoisonError, Weak,
+        atomic::{AtomicU64, Ordering},
+    },
 };
 
 use kukuri_domain::{
@@ -216,6 +219,10 @@ pub(super) struct Keeper {
     pub(super) writing: Mutex<()>,
     /// Notified when a page or a label was stored.
     pub(super) labelled: Notify,
+    /// Grows whenever the stored page or labels may have changed.
+    pub(super) stored_version: AtomicU64,
+    /// The `stored_version` from which `circle` was computed.
+    pub(super) read_version: AtomicU64,
 }
 
 impl Keeper {
@@ -227,7 +234,14 @@ impl Keeper {
             copied: Mutex::default(),
             writing: Mutex::default(),
             labelled: Notify::new(),
+            stored_version: AtomicU64::new(1),
+            read_version: AtomicU64::new(0),
         }
+    }
+
+    /// Makes the keeper read the page and the labels again.
+    pub(super) fn mark_stale(&self) {
+        self.stored_version.fetch_add(1, Ordering::SeqCst);
     }
 
     pub(super) fn circle(&self) -> Arc<Circle> {

@@ -13,7 +13,11 @@
 //! the circle topic's actor accepts events by the new roles, and its earlier commits have ended. They are copied only
 //! after the plain topic has begun to hand over new events by the new roles.
 
-use std::{collections::BTreeSet, sync::Arc, time::Duration};
+use std::{
+    collections::BTreeSet,
+    sync::{Arc, atomic::Ordering},
+    time::Duration,
+};
 
 use kukuri_domain::{
     AuthorId, SignedEvent, TopicId, TopicKeys, VerifiedEvent,
@@ -83,6 +87,9 @@ impl Keeper {
             let circle = self.circle();
             let writers = writers_of(&circle);
             if *copied != writers {
+                if !hosts_of(copied).eq(hosts_of(&writers)) {
+                    self.mark_stale();
+                }
                 self.sort(&circle, copied, &writers).await?;
                 let key = copied_record(self.plain.keys.id);
                 topic.ports.book.set_record(key, Some(&writers)).await?;
@@ -92,23 +99,25 @@ impl Keeper {
                     send(topic, Command::CircleGrew).await?;
                 }
             }
-            // Read the roles again. New labels may have arrived, and the step above may have moved a moderator's labels
-            // back in.
-            let store = topic.ports.store.as_ref();
-            let next = read_circle(store, &topic.keys.name, circle.founder()).await?;
-            if next == *circle {
+            // Read the roles again if new labels have arrived, or if the step above has moved a moderator's labels.
+            let version = self.stored_version.load(Ordering::SeqCst);
+            if version == self.read_version.load(Ordering::SeqCst) {
                 break;
             }
-            // The roles have changed. Give them to the actor, and wait for the commits that it began under the old
-            // ones.
-            let next = Arc::new(next);
-            let (reply, answer) = oneshot::channel();
-            let circle = next.clone();
-            send(topic, Command::Circle { circle, reply }).await?;
-            let commits = answer.await.map_err(|_| StoreError::Closed)?;
-            commits.closed().await;
-            self.circle.send_replace(next);
-            has_changed = true;
+            let store = topic.ports.store.as_ref();
+            let next = read_circle(store, &topic.keys.name, circle.founder()).await?;
+            if next != *circle {
+                // Give the new roles to the actor, and wait for the commits that it began under the old ones.
+                let next = Arc::new(next);
+                let (reply, answer) = oneshot::channel();
+                let circle = next.clone();
+                send(topic, Command::Circle { circle, reply }).await?;
+                let commits = answer.await.map_err(|_| StoreError::Closed)?;
+                commits.closed().await;
+                self.circle.send_replace(next);
+                has_changed = true;
+            }
+            self.read_version.store(version, Ordering::SeqCst);
         }
         if has_changed {
             topic.announce(TopicEvent::Resync);
@@ -224,6 +233,12 @@ fn writers_of(circle: &Circle) -> CircleWriters {
     writers
         .map(|(key, role)| (key, role == CircleRole::Host))
         .collect()
+}
+
+/// The founder and the moderators among `writers`.
+fn hosts_of(writers: &CircleWriters) -> impl Iterator<Item = &AuthorId> {
+    let hosts = writers.iter().filter(|(_, is_host)| **is_host);
+    hosts.map(|(key, _)| key)
 }
 
 /// The people who may write more in `now` than in `before`: those who were approved, or became moderators.

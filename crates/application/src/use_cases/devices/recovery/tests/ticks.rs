@@ -258,7 +258,10 @@ async fn a_line_that_waits_for_an_admin_to_revoke_can_be_ended() {
     ken.client.end_line(name("family")).await.expect("ended");
     let line = ken.settled_line().await;
     assert!(line.is_ended && !ken.list().await.checklist.warns());
-    assert_eq!((keys(&line.heard), keys(&line.unheard)), (vec![], vec![admin]));
+    assert_eq!(
+        (keys(&line.heard), keys(&line.unheard)),
+        (vec![], vec![admin])
+    );
 }
 
 #[tokio::test(start_paused = true)]
