@@ -140,7 +140,7 @@ impl EventOrder {
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(as = "form::Nip01"))]
 pub struct SignedEvent(Arc<nostr::event::Event>, Millisecond);
 
-/// An event whose id and signature were checked. A clone of either state shares the texts.
+/// An event whose id and signature were checked, or made here. A clone of either state shares the texts.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct VerifiedEvent(Arc<nostr::event::Event>, Millisecond);
 

@@ -2,12 +2,12 @@
 //!
 //! Owns the secp256k1 key pair. Must never hand out the secret key, nor one that it shares with
 //! somebody, or sign anything but an event. Signing takes less than 0.1 ms (the test `signing_is_quick`
-//! prints it), too little to be worth the blocking pool. The receiver of the event checks the signature.
+//! prints it), too little to be worth the blocking pool.
 
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use kukuri_domain::{AuthorId, EventId, SignedEvent, event::Draft, mailbox::Tweak};
+use kukuri_domain::{AuthorId, VerifiedEvent, event::Draft, mailbox::Tweak};
 use kukuri_ports::{Identity, IdentityError, SecretBytes};
 use nostr::{
     key::{Keys, PublicKey, SecretKey},
@@ -15,6 +15,8 @@ use nostr::{
 };
 use thiserror::Error;
 use zeroize::Zeroizing;
+
+use crate::kdf;
 
 /// The bytes are no secp256k1 secret key: zero, or beyond the order of the curve.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
@@ -54,9 +56,9 @@ impl Identity for LocalIdentity {
         AuthorId(self.keys.public_key().to_bytes())
     }
 
-    async fn sign(&self, draft: Draft) -> Result<SignedEvent, IdentityError> {
-        let sign = |id: EventId| self.keys.sign_schnorr(id.0).to_bytes();
-        Ok(draft.signed(self.author(), sign)?)
+    async fn sign_verified(&self, draft: Draft) -> Result<VerifiedEvent, IdentityError> {
+        let noise = kdf::random().map_err(|error| IdentityError::Key(Box::new(error)))?;
+        Ok(draft.signed_by(&self.keys, &noise)?)
     }
 
     async fn seal(&self, text: &str, other: AuthorId) -> Result<String, IdentityError> {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use kukuri_domain::{AuthorId, SignedEvent, event::Draft, mailbox::Tweak};
+use kukuri_domain::{AuthorId, SignedEvent, VerifiedEvent, event::Draft, mailbox::Tweak};
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
@@ -184,7 +184,15 @@ pub trait Identity: Send + Sync {
     ///
     /// # Errors
     /// [`IdentityError`].
-    async fn sign(&self, draft: Draft) -> Result<SignedEvent, IdentityError>;
+    async fn sign_verified(&self, draft: Draft) -> Result<VerifiedEvent, IdentityError>;
+
+    /// Like [`sign_verified`](Self::sign_verified), for an event that is not stored at once.
+    ///
+    /// # Errors
+    /// [`IdentityError`].
+    async fn sign(&self, draft: Draft) -> Result<SignedEvent, IdentityError> {
+        Ok(self.sign_verified(draft).await?.into_signed())
+    }
 
     /// Seals a text so that only this author and `other` can read it (NIP-44).
     ///

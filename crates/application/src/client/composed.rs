@@ -192,8 +192,8 @@ pub(super) async fn preview_ticket(client: &Client, text: &str) -> Result<Ticket
         spelling,
         is_cut,
     } = Ticket::read(text, true)?;
-    let words = safety_words::derive(ticket.group, ticket.secret.key()).await?;
-    let mut recreated = client.topics().await?;
+    let words = safety_words::derive(ticket.group, ticket.secret.key());
+    let (words, mut recreated) = tokio::try_join!(words, client.topics())?;
     recreated.retain(|old| {
         let by_inviter = |it: &ReplacedView| it.by.pubkey == ticket.inviter && !it.has_moved;
         old.id != ticket.group.local_id() && old.replaced.as_deref().is_some_and(by_inviter)

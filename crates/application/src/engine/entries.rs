@@ -15,9 +15,7 @@
 
 use kukuri_domain::{
     Attachment, EntryKey, EntryValue, EventId, EventRef, Hlc, SignedEvent, TopicId, UnixMs,
-    entry::Erasure,
-    event::{Draft, Verifier},
-    limits::EVENT_FUTURE_MS_MAX,
+    entry::Erasure, event::Draft, limits::EVENT_FUTURE_MS_MAX,
 };
 use serde::{Deserialize, Serialize};
 use tokio::sync::oneshot;
@@ -27,7 +25,7 @@ use super::{
     handle::{Command, PostError, Posted, TopicHandle},
     second_clock::ClockVerdict,
 };
-use crate::ports::{IdentityError, StoredEntry};
+use crate::ports::StoredEntry;
 
 /// The most writes in one commit. Signing and checking that many takes about 20 ms.
 pub(super) const COMMIT_WRITES_MAX: usize = 256;
@@ -157,19 +155,16 @@ impl TopicHandle {
         &self,
         drafts: Vec<Draft>,
     ) -> Result<Vec<Posted>, PostError> {
-        let verifier = Verifier::default();
         let mut posted = Vec::with_capacity(drafts.len());
         let mut drafts = drafts.into_iter();
         while drafts.len() > 0 {
             let mut posts = Vec::new();
             let mut answers = Vec::new();
             for draft in drafts.by_ref().take(COMMIT_WRITES_MAX) {
-                let event = self.ports.identity.sign(draft).await?;
-                let verified = verifier.verify(event.clone());
-                let verified = verified.map_err(|error| IdentityError::Key(Box::new(error)))?;
+                let event = self.ports.identity.sign_verified(draft).await?;
                 let (reply, answer) = oneshot::channel();
-                posts.push((verified, reply));
-                answers.push((event, answer));
+                answers.push((event.clone().into_signed(), answer));
+                posts.push((event, reply));
             }
             // A moderated topic also has a second, *circle* topic, which accepts no entries. So always write to the
             // ordinary, *plain* one.

@@ -182,8 +182,7 @@ impl LocalEntries {
         let clock = Hlc::after(seen, self.clock.now().unix);
         let tag = TopicTag::Private(GroupId::default());
         let draft = Draft::entry(tag, &key, value.as_ref(), clock, until);
-        let signed = self.identity.sign(draft).await.map_err(other)?;
-        let event = signed.verify().map_err(other)?;
+        let event = self.identity.sign_verified(draft).await.map_err(other)?;
         let stored = self.store.commit(LOCAL_TOPIC, vec![event], Origin::Local);
         stored.await.map(drop)
     }

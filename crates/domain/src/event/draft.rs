@@ -4,17 +4,22 @@
 //! topic ([`TopicTag`]) and the millisecond of its time; the tags of entries are in `entry_tags`.
 //! Must never read what it writes: that is `meaning`'s.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::OnceLock,
+};
 
 use nostr::{
     event::{Event, Kind, Signature, Tag, Tags, UnsignedEvent},
-    key::PublicKey,
+    key::{Keys, PublicKey},
     types::Timestamp,
 };
+use secp256k1::{Secp256k1, SignOnly};
 
 use super::{
     AuthorId, CHAT_KIND, EDIT_KIND, ENDPOINT_KIND, ENDPOINT_TAG, EXPIRATION_TAG, EventId, MS_TAG,
     Meaning, NOTE_KIND, PROTECTED_TAG, Profile, Quoted, ShapeError, SignedEvent, TopicTag,
+    VerifiedEvent,
 };
 use crate::{limits::REPLY_AUTHORS_MAX, peer::PeerId, time::UnixMs, timer::Timer};
 
@@ -253,6 +258,24 @@ impl Draft {
             unsigned.content,
             Signature::from_byte_array(sign(EventId(id.to_bytes()))),
         ))
+    }
+
+    /// The event that it becomes by the signature of `keys`. Its id and signature are computed here, so it needs no
+    /// check. `noise` should be random, which protects the key against side channels.
+    ///
+    /// # Errors
+    /// [`ShapeError`].
+    pub fn signed_by(self, keys: &Keys, noise: &[u8; 32]) -> Result<VerifiedEvent, ShapeError> {
+        static CONTEXT: OnceLock<Secp256k1<SignOnly>> = OnceLock::new();
+        let context = CONTEXT.get_or_init(|| {
+            let mut context = Secp256k1::signing_only();
+            context.seeded_randomize(noise);
+            context
+        });
+        let sign = |id: EventId| keys.sign_schnorr_with_aux_rand(context, id.0, noise);
+        let author = AuthorId(keys.public_key().to_bytes());
+        let event = self.signed(author, |id| sign(id).to_bytes())?;
+        Ok(VerifiedEvent(event.0, event.1))
     }
 
     /// The form that an author signs.

@@ -10,9 +10,8 @@ use std::{
 };
 
 use async_trait::async_trait;
-use kukuri_domain::{AuthorId, SignedEvent, event::Draft, mailbox::Tweak};
+use kukuri_domain::{AuthorId, SignedEvent, VerifiedEvent, event::Draft, mailbox::Tweak};
 use nostr::{
-    event::SignEvent as _,
     key::{Keys, PublicKey, SecretKey},
     nips::nip44,
 };
@@ -234,8 +233,7 @@ impl SecretVault for FakeVault {
     }
 }
 
-/// An author whose key follows from a number, so that a simulation replays to the same event ids
-/// (signatures differ: BIP-340 mixes in fresh randomness).
+/// An author whose key follows from a number, so that a simulation replays to the same events.
 #[derive(Debug, Clone)]
 pub struct FakeIdentity {
     keys: Keys,
@@ -263,12 +261,7 @@ impl FakeIdentity {
     /// # Errors
     /// [`IdentityError::Draft`] when the draft cannot be an event.
     pub fn sign_now(&self, draft: Draft) -> Result<SignedEvent, IdentityError> {
-        let unsigned = draft.unsigned(self.author())?;
-        let event = self
-            .keys
-            .sign_event(unsigned)
-            .map_err(|e| IdentityError::Key(Box::new(e)))?;
-        Ok(SignedEvent::new(event)?)
+        Ok(draft.signed_by(&self.keys, &[0; 32])?.into_signed())
     }
 }
 
@@ -278,8 +271,8 @@ impl Identity for FakeIdentity {
         AuthorId(self.keys.public_key().to_bytes())
     }
 
-    async fn sign(&self, draft: Draft) -> Result<SignedEvent, IdentityError> {
-        self.sign_now(draft)
+    async fn sign_verified(&self, draft: Draft) -> Result<VerifiedEvent, IdentityError> {
+        Ok(draft.signed_by(&self.keys, &[0; 32])?)
     }
 
     async fn seal(&self, text: &str, other: AuthorId) -> Result<String, IdentityError> {

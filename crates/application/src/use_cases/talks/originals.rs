@@ -78,9 +78,8 @@ impl Talks {
             .fold(found.at(), |at, part| at.max(part.order().at()));
         let targets = Vec::from_iter(parts.iter().map(|part| (part.id(), part.kind())));
         let draft = Draft::deletion(TopicTag::Private(group), &targets, at);
-        let identity = &self.ports.identity;
-        let signed = identity.sign(draft).await.map_err(Failure::unexpected)?;
-        let deletion = signed.verify().map_err(Failure::unexpected)?;
+        let signed = self.ports.identity.sign_verified(draft).await;
+        let deletion = signed.map_err(Failure::unexpected)?;
         store.commit(topic, vec![deletion], Origin::Local).await?;
         Ok(())
     }
