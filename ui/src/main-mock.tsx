@@ -5,7 +5,7 @@ import { newMock, SCENE, topicId } from "./ipc/mock";
 import { addAlbum } from "./ipc/mock/album";
 import { addTheftLines, losePhone } from "./ipc/mock/devices";
 import { addFamily, FAMILY, KEN_TALK } from "./ipc/mock/family";
-import { inviteKen, letKenIn } from "./ipc/mock/first-topic";
+import { findServers, inviteKen, letKenIn } from "./ipc/mock/first-topic";
 import { addLeft } from "./ipc/mock/leaving";
 import { IN_USE, PROPOSED } from "./ipc/mock/mailbox";
 import { ANEW, REQUESTS } from "./ipc/mock/talks";
@@ -103,6 +103,7 @@ Object.assign(window, {
   mock,
   arrive: arrive.bind(null, mock.world),
   ticket: TICKET,
+  findServers: findServers.bind(null, mock.world),
   letKenIn: letKenIn.bind(null, mock.world),
   writeElsewhere: () => {
     const at = Date.parse("2026-05-14T09:42:05+09:00");

@@ -42,6 +42,7 @@ const create: Step = async (page, words) => {
   await page.locator("#join-name").fill(words.topic);
   await pressMain(page);
   await page.locator(".empty-actions .button-main").waitFor();
+  await page.evaluate(`findServers(${JSON.stringify(words.topic)})`);
 };
 
 const invite: Step = async (page, words) => {

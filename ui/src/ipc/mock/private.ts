@@ -1,4 +1,5 @@
 // The private topics of the invented world: members, invites, logs, and what commands do to them.
+import { isOn } from "../../domain/mailbox";
 import type {
   Access,
   AuthorView,
@@ -317,6 +318,7 @@ export function privateAnswers(world: World): Answers {
         expires_at,
         words: world.safetyWords,
         has_meeting_place,
+        is_kept: isOn(world.topics.get(topic)?.mailbox),
       };
     },
     save_invite: () => "~/Downloads/kukuri-kobo-homelab.invite",

@@ -17,6 +17,7 @@ import type {
   StatusView,
   Theme,
   TopicPreferences,
+  TicketPreview,
   TopicView,
   UndeliveredView,
 } from "../bindings";
@@ -152,7 +153,7 @@ export type World = {
   /** Who belongs to the private topics. */
   rosters: Map<string, Roster>;
   /** What every invite says of itself. */
-  invitedTo: { topic: string; inviter: AuthorView };
+  invitedTo: Pick<TicketPreview, "topic" | "inviter" | "relays" | "is_kept">;
   safetyWords: string;
   /** One's own devices. */
   devices: OwnDeviceView[];
