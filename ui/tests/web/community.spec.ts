@@ -189,7 +189,7 @@ test("@long a reader sees no hidden word, and can leave the founder", async ({ p
   await expect(page.locator(".community-line, .post-standing, .host-chip")).toHaveCount(0);
 });
 
-test("a founder welcomes whom she ticks, and he is offered her community", async ({
+test("a founder welcomes whom she ticks, and he is offered her community @long", async ({
   browser,
   page,
   nodes,

@@ -36,7 +36,7 @@ for (const [width, device] of Object.entries({
   phone: PHONE,
 })) {
   const isPhone = width === "phone";
-  test.describe(`on a ${width}`, () => {
+  test.describe(`on a ${width}${isPhone ? " @long" : ""}`, () => {
     test.use(device);
 
     test("the profile recovers, and saves only what was changed", async ({ page, nodes }) => {
@@ -192,7 +192,7 @@ for (const [width, device] of Object.entries({
       await context.close();
     });
 
-    test("the list has a draft that this page has never opened", async ({ page, nodes }) => {
+    test("the list has a draft that this page has never opened @long", async ({ page, nodes }) => {
       const node = await nodes.start({ name: "Mika", topics: ["lobby"] });
       await node.request("topic.create", { name: topic });
       await node.signIn(page);
@@ -201,7 +201,7 @@ for (const [width, device] of Object.entries({
       await expect(row(page, topic)).toContainText("Draft: Who has a tent?");
     });
 
-    test("a value goes when a hidden person overwrites it", async ({ page, nodes }) => {
+    test("a value goes when a hidden person overwrites it @long", async ({ page, nodes }) => {
       const [mika, ken] = await nodes.pair();
       const lobby = { topic: "lobby" };
       await mika.request("community.set_founder", { ...lobby, founder: await keyOf(mika) });
@@ -231,7 +231,10 @@ for (const [width, device] of Object.entries({
       await expect(row(page, "lobby")).toBeVisible();
     });
 
-    test("a quick Enter opens a result of the words that were typed", async ({ page, nodes }) => {
+    test("a quick Enter opens a result of the words that were typed @long", async ({
+      page,
+      nodes,
+    }) => {
       const node = await nodes.start({ name: "Mika", topics: ["lobby", "birds"] });
       await node.request("post", { topic: "lobby", text: "A pot of tea" });
       await node.request("post", { topic: "birds", text: "A grey heron" });
@@ -246,7 +249,7 @@ for (const [width, device] of Object.entries({
       await expect(heading(page)).toContainText("birds");
     });
 
-    test("a reload after marking as unread reads no other topic", async ({ page, nodes }) => {
+    test("a reload after marking as unread reads no other topic @long", async ({ page, nodes }) => {
       const [mika, ken] = await family(nodes);
       await mika.request("post", { topic, text: "Dinner at six" });
       await mika.signIn(page);

@@ -24,7 +24,7 @@ async function sendPhotos(page: Page, text: string, count: number): Promise<void
   await expect(page.locator(".tile")).toHaveCount(0);
 }
 
-test("a draft in a topic with a timer outlasts a reload, and goes when it is sent", async ({
+test("a draft in a topic with a timer outlasts a reload, and goes when it is sent @long", async ({
   page,
   nodes,
 }) => {
@@ -105,7 +105,7 @@ test("a deleted message leaves the reply bar, the large picture and the results"
   await expect(search).toContainText("last heron");
 });
 
-test("thirteen photos are deleted as one message", async ({ page, nodes }) => {
+test("thirteen photos are deleted as one message @long", async ({ page, nodes }) => {
   const node = await openLobby(page, nodes);
   const remaining = async () =>
     (await storedPosts(node))

@@ -99,7 +99,7 @@ for (const [title, screen] of [
       expect(copies.map(({ files }) => files?.length)).toEqual([10, 2]);
     });
 
-    test("a caption can be removed, and a voice message saved", async ({ page, nodes }) => {
+    test("a caption can be removed, and a voice message saved @long", async ({ page, nodes }) => {
       const node = await nodes.start({ name: "Mika" });
       await node.request("topic.create", { name: topic });
       await postPhotos(node, "A heron", 1);
@@ -123,7 +123,7 @@ for (const [title, screen] of [
       await expect(postTexts(page)).toHaveCount(0);
     });
 
-    test("a topic that was left says how to erase it", async ({ page, nodes }) => {
+    test("a topic that was left says how to erase it @long", async ({ page, nodes }) => {
       const node = await nodes.start({ name: "Mika", topics: ["lobby"] });
       await node.request("topic.create", { name: topic });
       for (const name of ["lobby", topic]) await node.request("post", { topic: name, text: "Hi" });
@@ -204,7 +204,7 @@ for (const [title, screen] of [
       await expect(page.locator(".invited-to h3")).toHaveText("The choir");
     });
 
-    test("a key that a hidden person wrote last can be written", async ({ page, nodes }) => {
+    test("a key that a hidden person wrote last can be written @long", async ({ page, nodes }) => {
       const [mika, ken] = await nodes.pair();
       const key = "買い物リスト/週末の朝ごはんに必要なもの";
       await mika.request("community.set_founder", { topic: "lobby", founder: await keyOf(mika) });
@@ -224,7 +224,7 @@ for (const [title, screen] of [
       await expect(page.locator(".entry-long-key")).toHaveText(key);
     });
 
-    test("the filter of values finds any part of a key", async ({ page, nodes }) => {
+    test("the filter of values finds any part of a key @long", async ({ page, nodes }) => {
       const node = await nodes.start({ name: "Mika", topics: ["lobby"] });
       const others = Array.from({ length: 600 }, (_, n) => `other/${String(n)}`);
       const long = "買い物リスト/週末の朝ごはん/Milk";
@@ -242,7 +242,10 @@ for (const [title, screen] of [
       await expect(shown).toHaveText(["milky", "shopping/milk", long]);
     });
 
-    test("a bookmark opens, a sign finds nothing, and settings ask", async ({ page, nodes }) => {
+    test("a bookmark opens, a sign finds nothing, and settings ask @long", async ({
+      page,
+      nodes,
+    }) => {
       const node = await nodes.start({ name: "Mika", topics: ["lobby"] });
       const { event } = await node.request("post", { topic: "lobby", text: "A heron" });
       await node.request("bookmark.add", { topic: "lobby", id: event.id });
@@ -278,7 +281,7 @@ for (const [title, screen] of [
       await expect(about).toBeHidden();
     });
 
-    test("a first topic may be called like a direct message", async ({ page, nodes }) => {
+    test("a first topic may be called like a direct message @long", async ({ page, nodes }) => {
       const node = await nodes.start({ name: "Mika", topics: ["lobby"] });
       await node.signIn(page);
       await page.goto(`${node.url}/#/`);

@@ -39,7 +39,7 @@ test("a download has the name on its card @both", async ({ page, nodes }, info) 
   }
 });
 
-test("a topic that was left shows its pictures and its values", async ({ page, nodes }) => {
+test("a topic that was left shows its pictures and its values @long", async ({ page, nodes }) => {
   const node = await nodes.start({ name: "Mika", topics: ["lobby"] });
   await node.json("topic", "create", "family");
   await node.json("post", "family", "--attach", ICON, "--wait", "0");

@@ -22,7 +22,7 @@ async function round(page: Page, key: string): Promise<string[]> {
   return areas;
 }
 
-test("Tab makes its round at three widths", async ({ page, nodes }) => {
+test("Tab makes its round at three widths @long", async ({ page, nodes }) => {
   await openLobby(page, nodes);
   await write(page, "hello");
   await expect(postTexts(page)).toHaveText(["hello"]);

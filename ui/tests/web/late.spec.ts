@@ -80,7 +80,7 @@ test("late posts stay unread until the line has led to them", async ({ page, nod
   await expect(page).not.toHaveTitle(/^\(/);
 });
 
-test("the line comes and is dismissed without moving the posts", async ({ page, nodes }) => {
+test("the line comes and is dismissed without moving the posts @long", async ({ page, nodes }) => {
   const { mika, arrive } = await writtenOffline(nodes, "please call me");
   await mika.signIn(page);
   const last = post(page, "round 1 post 5.");
@@ -97,7 +97,7 @@ test("the line comes and is dismissed without moving the posts", async ({ page, 
   await expect(last).toBeInViewport({ ratio: 1 });
 });
 
-test("Mark as read clears late posts", async ({ page, nodes }) => {
+test("Mark as read clears late posts @long", async ({ page, nodes }) => {
   const { mika, arrive } = await writtenOffline(nodes, "please call me");
   await arrive();
   await mika.signIn(page);
@@ -108,7 +108,7 @@ test("Mark as read clears late posts", async ({ page, nodes }) => {
   await expect(line(page)).toHaveCount(0);
 });
 
-test("a post that is dated ahead hinders no reading, and is sent again by itself", async ({
+test("a post that is dated ahead hinders no reading, and is sent again by itself @long", async ({
   page,
   nodes,
 }) => {
@@ -176,7 +176,7 @@ test.describe("on a phone", () => {
   });
 });
 
-test("the mark of a post follows its edit and its deletion", async ({ page, nodes }) => {
+test("the mark of a post follows its edit and its deletion @long", async ({ page, nodes }) => {
   const [mika, ken] = await nodes.pair();
   const { id } = (await mika.request("post", { topic, text: "Meet at five" })).event;
   await mika.signIn(page);

@@ -50,7 +50,7 @@ function overflowing(page: Page): Promise<string[]> {
 }
 
 for (const { name, context, size } of SCREENS) {
-  test(`the layout holds on ${name}`, async ({ browser, nodes }) => {
+  test(`the layout holds on ${name} @long`, async ({ browser, nodes }) => {
     const node = await nodes.start({ name: "Mika", topics: ["lobby"] });
     await node.request("post", { topic: "lobby", text: "Who comes for New Year?" });
     await node.request("topic.create", { name: "Tanaka Family" });

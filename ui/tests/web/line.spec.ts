@@ -133,7 +133,7 @@ test.describe(() => {
   });
 });
 
-test("words that come without a key stay after a long wait", async ({ page, nodes }) => {
+test("words that come without a key stay after a long wait @long", async ({ page, nodes }) => {
   await page.clock.install();
   await openLobby(page, nodes);
   await composer(page).focus();

@@ -101,7 +101,7 @@ test("a GIF moves, a missing codec is named, and a public video is a download @l
   await expect(page.locator(".video, .composer-mic")).toHaveCount(0);
 });
 
-test("sound plays whatever its brand and its first time, also out of sight", async ({
+test("sound plays whatever its brand and its first time, also out of sight @long", async ({
   page,
   nodes,
 }) => {
@@ -128,7 +128,7 @@ test("sound plays whatever its brand and its first time, also out of sight", asy
   expect(await player?.evaluate((it: HTMLAudioElement) => it.isConnected && !it.paused)).toBe(true);
 });
 
-test("a recording stays as a draft after Back, a reload and the end of the microphone", async ({
+test("a recording stays as a draft after Back, a reload and the end of the microphone @long", async ({
   page,
   nodes,
 }) => {

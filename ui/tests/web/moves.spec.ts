@@ -107,7 +107,7 @@ test("a member is warned, moves, reads the earlier posts, and goes back", async 
   await expect(post(page, "At the lake")).toBeVisible();
 });
 
-test("a member who stays can write, and follows a move on another screen", async ({
+test("a member who stays can write, and follows a move on another screen @long", async ({
   page,
   nodes,
 }) => {
@@ -127,7 +127,7 @@ test("a member who stays can write, and follows a move on another screen", async
 test.describe("on a phone", () => {
   test.use(PHONE);
 
-  test("the warning leads back to a question that was closed", async ({ page, nodes }) => {
+  test("the warning leads back to a question that was closed @long", async ({ page, nodes }) => {
     const [mika, ken] = await openFamily(page, nodes);
     await readInvite(page, await remake(mika));
     await button(page, "Join without checking").click();

@@ -6,7 +6,7 @@ import { composer, openLobby } from "./page";
 const rowOf = (page: Page, topic: string) => page.locator("nav .row", { hasText: topic });
 const choose = (page: Page, name: string | RegExp) => page.getByRole("menuitem", { name }).click();
 
-test("a timed mute ends on the screen by itself", async ({ page, nodes }) => {
+test("a timed mute ends on the screen by itself @long", async ({ page, nodes }) => {
   const node = await openLobby(page, nodes);
   const row = rowOf(page, "lobby");
   const bell = row.getByRole("img", { name: "muted" });
@@ -56,7 +56,10 @@ test("the open topic is marked as unread until it is opened again", async ({ pag
 test.describe("on a phone", () => {
   test.use(PHONE);
 
-  test("the backup reminder names no command, and can be put off", async ({ page, nodes }) => {
+  test("the backup reminder names no command, and can be put off @long", async ({
+    page,
+    nodes,
+  }) => {
     const [mika, ken] = await nodes.pair();
     await mika.request("topic.create", { name: "family" });
     const { ticket } = await mika.request("topic.invite", { topic: "family" });

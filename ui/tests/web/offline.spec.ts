@@ -66,7 +66,7 @@ test.describe(() => {
     expect(answers, "some posts were sent again").toBeGreaterThan(100);
   });
 
-  test("a photo is posted once across a restart", async ({ page, context, nodes }) => {
+  test("a photo is posted once across a restart @long", async ({ page, context, nodes }) => {
     const node = await openLobby(page, nodes);
     let answers = 0;
     await cutAnswers(context, "post_files", async () => {
@@ -124,7 +124,7 @@ test("what was written survives a reload without the node @both", async ({ page,
   expect(later.map(({ reply }) => reply?.parent)).toEqual([question?.event.id, undefined]);
 });
 
-test("posts wait while another profile has the port", async ({ page, nodes }) => {
+test("posts wait while another profile has the port @long", async ({ page, nodes }) => {
   const own = await openLobby(page, nodes);
   await own.stop();
   await write(page, "For my own node");

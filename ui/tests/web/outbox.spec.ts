@@ -120,7 +120,7 @@ test("text passes three photos, which leave with their caption across a reload",
   await expect(button(page, /family/)).not.toContainText("Waiting");
 });
 
-test("a large JPEG is scaled before its upload, unless the original is wanted", async ({
+test("a large JPEG is scaled before its upload, unless the original is wanted @long", async ({
   page,
   nodes,
 }) => {
@@ -159,7 +159,7 @@ test("a large JPEG is scaled before its upload, unless the original is wanted", 
   ]);
 });
 
-test("Cancel posts nothing, and Edit holds nothing up", async ({ page, nodes }) => {
+test("Cancel posts nothing, and Edit holds nothing up @long", async ({ page, nodes }) => {
   const node = await openFamily(page, nodes);
   const speedUp = await slowDown(page);
   await choose(page, [...photos(1, 0), ...photos(2)]);

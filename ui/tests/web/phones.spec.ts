@@ -77,7 +77,7 @@ test("a shared invite says what to do, and works as it is pasted", async ({ page
   await expect(page.getByRole("dialog")).toContainText(/^Check this invite.*family/);
 });
 
-test("the settings are a list, and Back returns to it", async ({ page, nodes }) => {
+test("the settings are a list, and Back returns to it @long", async ({ page, nodes }) => {
   await (await nodes.start({ name: "Mika", topics: ["lobby"] })).signIn(page);
   await button(page, /^You$/).tap();
   await expect(button(page, "About")).toBeInViewport({ ratio: 1 });
@@ -93,7 +93,7 @@ test("the settings are a list, and Back returns to it", async ({ page, nodes }) 
   await expect(button(page, /^lobby/)).toBeVisible();
 });
 
-test("Forward offers a member with whom there is no direct message yet", async ({
+test("Forward offers a member with whom there is no direct message yet @long", async ({
   page,
   nodes,
 }) => {

@@ -179,7 +179,7 @@ test("a message is pushed only if the tab in the background does not answer @lon
   expect(await (await taken).json()).toEqual({ result: [] });
 });
 
-test("an open page closes the notification of a post that was read elsewhere", async ({
+test("an open page closes the notification of a post that was read elsewhere @long", async ({
   page,
   context,
   nodes,
@@ -208,7 +208,12 @@ test("an open page closes the notification of a post that was read elsewhere", a
   await expect.poll(() => shownOn(page), OFTEN).toEqual([["Ken", ids[1]]]);
 });
 
-test("a browser that blocks notifications says so", async ({ page, context, nodes, service }) => {
+test("a browser that blocks notifications says so @long", async ({
+  page,
+  context,
+  nodes,
+  service,
+}) => {
   // Each permission that is not granted is then denied.
   await context.grantPermissions([]);
   const node = await openLobby(page, nodes);

@@ -129,7 +129,10 @@ test("a first message of a fellow member stands in the list", async ({ page, nod
   await expect(postTexts(page)).toHaveText(["What shall we give Yui?"]);
 });
 
-test("first messages are read and answered while their sender is away", async ({ page, nodes }) => {
+test("first messages are read and answered while their sender is away @long", async ({
+  page,
+  nodes,
+}) => {
   const [mika, ken] = await family(nodes);
   await ken.signIn(page);
   const person = (await ken.request("status", {})).author.pubkey;

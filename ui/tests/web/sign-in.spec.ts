@@ -99,7 +99,7 @@ test("signing out empties the page and its storage @both", async ({ page, contex
   await expect.poll(browsers, OFTEN).toEqual([]);
 });
 
-test("a browser signs out while its node is away", async ({ page, nodes }) => {
+test("a browser signs out while its node is away @long", async ({ page, nodes }) => {
   const node = await openLobby(page, nodes);
   await write(page, "The key is under the mat");
   await expect(postTexts(page)).toHaveText(["The key is under the mat"]);

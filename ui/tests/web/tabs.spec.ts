@@ -7,7 +7,7 @@ import { openBrowserSettings, setHidden } from "./page";
 const TABS = 7;
 
 for (const hasLocks of [true, false]) {
-  const name = hasLocks ? "with locks" : "without locks, as by plain HTTP";
+  const name = hasLocks ? "with locks" : "without locks, as by plain HTTP @long";
   test(`hidden tabs keep one stream ${name}`, async ({ page, context, nodes }) => {
     test.slow();
     if (!hasLocks) await context.addInitScript("delete Navigator.prototype.locks");

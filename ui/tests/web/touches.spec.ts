@@ -25,7 +25,7 @@ async function startFamily(nodes: Nodes): Promise<KukuriNode> {
 // Playwright cannot cut the requests of a page that a service worker serves.
 test.use({ ...PHONE, serviceWorkers: "block" });
 
-test("photos load again, lead on to the next post's, and are all saved", async ({
+test("photos load again, lead on to the next post's, and are all saved @long", async ({
   page,
   nodes,
 }) => {

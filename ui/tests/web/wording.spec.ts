@@ -14,7 +14,7 @@ const keyOf = async (node: KukuriNode) =>
 
 test.use(PHONE);
 
-test("a phone counts photos, and says only what is true there", async ({ page, nodes }) => {
+test("a phone counts photos, and says only what is true there @long", async ({ page, nodes }) => {
   const node = await nodes.start({ name: "Mika" });
   await node.json("topic", "create", "family");
   await node.json("post", "family", ...ICONS, "--wait", "0");
