@@ -4791,8 +4791,8 @@ export type Requests = {
    */
   "topic.dismiss_timer_notices": { args: { topic: TopicRef; change: EventId | null; unconfirmed: number }; result: null };
   /**
-   * Ends the topic's line of the checklist, if it waits only for devices or the topic was left. The devices that
-   * have not heard of the theft may still serve the thief.
+   * Ends the topic's line of the checklist, if it waits only for devices or an admin, or the topic was left. A
+   * device that has not heard of the theft may still serve the thief, and an unrevoked invite may let him in.
    */
   "topic.end_line": { args: { topic: TopicRef }; result: null };
   /**
