@@ -73,7 +73,7 @@ pub fn build(workspace: &Workspace) -> anyhow::Result<()> {
     }
 }
 
-/// When a file below the folder was changed last.
+/// When something below the folder was changed last. Deleting a file changes its folder.
 fn newest_below(folder: &Path, without: &[&str]) -> anyhow::Result<SystemTime> {
     let mut newest = SystemTime::UNIX_EPOCH;
     let entries = std::fs::read_dir(folder)
@@ -84,11 +84,10 @@ fn newest_below(folder: &Path, without: &[&str]) -> anyhow::Result<SystemTime> {
             continue;
         }
         let found = entry.metadata()?;
-        newest = newest.max(if found.is_dir() {
-            newest_below(&entry.path(), &[])?
-        } else {
-            found.modified()?
-        });
+        newest = newest.max(found.modified()?);
+        if found.is_dir() {
+            newest = newest.max(newest_below(&entry.path(), &[])?);
+        }
     }
     Ok(newest)
 }
