@@ -51,6 +51,8 @@ const AFTER: &str = uses!("seq > ?2 ORDER BY seq");
 const OF_FILE: &str =
     uses!("topic = ?2 AND hash = ?3 AND size = ?4 ORDER BY created_at, ms, id, seq");
 
+const IN_TOPIC: &str = uses!("topic = ?2");
+
 const BY_AUTHOR: &str = uses!("author = ?2");
 
 const OF_POSTS: &str = uses!(
@@ -71,7 +73,9 @@ const PHOTOS: &str = "
         ORDER BY p.created_at DESC, p.ms DESC, p.id DESC LIMIT 1)";
 
 #[cfg(test)]
-pub(crate) const QUERIES: &[&str] = &[AFTER, OF_FILE, BY_AUTHOR, OF_POSTS, DELETION, PHOTOS];
+pub(crate) const QUERIES: &[&str] = &[
+    AFTER, OF_FILE, IN_TOPIC, BY_AUTHOR, OF_POSTS, DELETION, PHOTOS,
+];
 
 /// See `FileIndex::file_uses`.
 pub(crate) fn uses(
@@ -84,6 +88,7 @@ pub(crate) fn uses(
             judged(conn, AFTER, params![now, to_column(sequence)], limit, now)
         }
         FileUseQuery::Of(key) => of_file(&mut Values::new(conn, now), conn, key, now),
+        FileUseQuery::In(topic) => in_topic(conn, topic, now),
         FileUseQuery::By(author) => judged(conn, BY_AUTHOR, params![now, author.0], u32::MAX, now),
         FileUseQuery::Posts {
             topic,
@@ -93,6 +98,24 @@ pub(crate) fn uses(
     }?;
     let topics = uses.iter().map(|named| named.key.topic).collect();
     merge_uses(&mut uses, &circles::plains_of(conn, topics)?);
+    Ok(uses)
+}
+
+/// The uses in a topic and in its circle topic. A chosen circle topic has none of its own.
+fn in_topic(conn: &Connection, topic: TopicId, now: i64) -> rusqlite::Result<Vec<FileUse>> {
+    let mut uses = Vec::new();
+    if circles::plain_of(conn, topic)?.is_none() {
+        for topic in [topic].into_iter().chain(circles::circle_of(conn, topic)?) {
+            uses.extend(judged(
+                conn,
+                IN_TOPIC,
+                params![now, topic.0],
+                u32::MAX,
+                now,
+            )?);
+        }
+    }
+    uses.sort_by_key(|named| named.sequence);
     Ok(uses)
 }
 

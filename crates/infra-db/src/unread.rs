@@ -100,10 +100,12 @@ impl View {
             Ok(sql::first(conn, query, values, |row| number(row, 0))?.unwrap_or(0))
         };
         let after = count(AFTER_MARK, params![self.topic.0, self.reader.0])?;
-        let ended = count(
-            ENDED_AFTER_MARK,
-            params![self.topic.0, self.reader.0, self.now],
-        )?;
+        let values = params![self.topic.0, self.reader.0, self.now];
+        let ended = if after == 0 {
+            0
+        } else {
+            count(ENDED_AFTER_MARK, values)?
+        };
         let late = count(LATE, params![self.topic.0, self.now])?;
         // Saturate, because the counts come from different snapshots.
         Ok((after.saturating_sub(ended), late))

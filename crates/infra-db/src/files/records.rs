@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use kukuri_domain::{
-    PeerId, UnixMs,
+    PeerId, TopicId, UnixMs,
     file::{FileHash, PieceSet},
 };
 use kukuri_ports::{FileChange, FileKey, FileRecord, FileStatus};
@@ -24,6 +24,8 @@ const ONE: &str = "SELECT * FROM file_records WHERE hash = ?1 AND size = ?2 AND 
 const OF_HASH: &str = "SELECT * FROM file_records WHERE hash = ?1";
 
 const ALL: &str = "SELECT * FROM file_records record";
+
+const IN_TOPIC: &str = "SELECT * FROM file_records record WHERE topic = ?1";
 
 /// The records that no post and no photo of their own topic names.
 const UNUSED: &str = "
@@ -44,7 +46,7 @@ const PUT: &str = "
 const REMOVE: &str = "DELETE FROM file_records WHERE hash = ?1 AND size = ?2 AND topic = ?3";
 
 #[cfg(test)]
-pub(crate) const QUERIES: &[&str] = &[ONE, OF_HASH, ALL, UNUSED, OF_ENDED_POST, REMOVE];
+pub(crate) const QUERIES: &[&str] = &[ONE, OF_HASH, ALL, IN_TOPIC, UNUSED, OF_ENDED_POST, REMOVE];
 
 /// The record of a key, if it has one.
 pub(crate) fn one(conn: &Connection, key: FileKey) -> rusqlite::Result<Option<FileRecord>> {
@@ -57,6 +59,11 @@ pub(crate) fn all(conn: &Connection, hash: Option<FileHash>) -> rusqlite::Result
         Some(hash) => sql::rows(conn, OF_HASH, [hash.0], record),
         None => sql::rows(conn, ALL, [], record),
     }
+}
+
+/// See `FileIndex::file_records_in`.
+pub(crate) fn in_topic(conn: &Connection, topic: TopicId) -> rusqlite::Result<Vec<FileRecord>> {
+    sql::rows(conn, IN_TOPIC, [topic.0], record)
 }
 
 /// See `FileIndex::unused_file_records`.

@@ -42,6 +42,10 @@ impl FileIndex for Database {
         self.read(move |conn| records::all(conn, hash)).await
     }
 
+    async fn file_records_in(&self, topic: TopicId) -> Result<Vec<FileRecord>, StoreError> {
+        self.read(move |conn| records::in_topic(conn, topic)).await
+    }
+
     async fn unused_file_records(&self) -> Result<Vec<FileRecord>, StoreError> {
         let now = self.now();
         self.read(move |conn| records::unused(conn, now)).await

@@ -46,6 +46,12 @@ pub trait FileIndex: Send + Sync {
     async fn all_file_records(&self, hash: Option<FileHash>)
     -> Result<Vec<FileRecord>, StoreError>;
 
+    /// The records of one topic, in any order.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn file_records_in(&self, topic: TopicId) -> Result<Vec<FileRecord>, StoreError>;
+
     /// The records whose file no event of their topic names, in any order. A post in an earlier founder's circle, or
     /// one that has moved aside, counts here until its author deletes it: it may return, and be the last copy.
     ///
@@ -148,6 +154,8 @@ pub enum FileUseQuery {
     },
     /// The uses of one file in one topic, oldest event first.
     Of(FileKey),
+    /// The uses in one topic, by their sequence numbers.
+    In(TopicId),
     /// The uses by one author in all topics, in any order.
     By(AuthorId),
     /// All uses by the newest `limit` posts with files before a position, newest first.

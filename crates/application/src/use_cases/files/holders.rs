@@ -271,7 +271,7 @@ impl Files {
         peer: PeerId,
         hands_out: bool,
     ) -> Result<Option<usize>, Failure> {
-        let mut records = self.records_of(topic.keys().id).await?;
+        let mut records = self.ports.store.file_records_in(topic.keys().id).await?;
         records.retain(|it| it.holders.contains(&peer) || should_get(topic, it, peer));
         records.sort_by_key(|record| std::cmp::Reverse(record.used_at));
         let lacked = records
@@ -390,7 +390,7 @@ impl Files {
         };
         let claims = self.library.claims().await?;
         for (topic, peer) in Vec::from_iter(claims.members().filter(is_former)) {
-            let records = self.records_of(topic).await?.into_iter();
+            let records = self.ports.store.file_records_in(topic).await?.into_iter();
             self.record_holder(peer, records.map(|it| (it.key, false)).collect())
                 .await?;
             self.library.close_claims(topic, peer).await?;
@@ -435,11 +435,5 @@ impl Files {
             }
         }
         Ok(())
-    }
-
-    pub(super) async fn records_of(&self, topic: TopicId) -> Result<Vec<FileRecord>, Failure> {
-        let mut records = self.ports.store.all_file_records(None).await?;
-        records.retain(|record| record.key.topic == topic);
-        Ok(records)
     }
 }

@@ -109,9 +109,9 @@ impl Files {
     /// Returns the files that this device has yet to fetch, and the user's files that no other device has.
     async fn missing(&self, topic: TopicId) -> Result<(BTreeSet<FileId>, Vec<FileKey>), Failure> {
         let mut not_here = self.postponed(topic).await;
-        let records = self.records_of(topic).await?;
-        let mut uses = self.ports.store.file_uses(FileUseQuery::ALL).await?;
-        uses.retain(|named| named.key.topic == topic && !named.is_overwritten);
+        let records = self.ports.store.file_records_in(topic).await?;
+        let mut uses = self.ports.store.file_uses(FileUseQuery::In(topic)).await?;
+        uses.retain(|named| !named.is_overwritten);
         self.remove_muted(&mut uses).await?;
         let current = BTreeSet::from_iter(uses.iter().map(|named| named.key));
         // A value counts even if its file is fetched only on request, because a script that reads the value needs it.

@@ -150,6 +150,11 @@ async fn uses_after(store: &impl EventStore, sequence: u64) -> Vec<FileUse> {
 /// Checks that every query finds exactly these of the pictures below 10 as used by author 1 in `topic`.
 async fn assert_used(store: &impl EventStore, topic: TopicId, pictures: &[u8]) {
     let mut all = uses_after(store, 0).await;
+    let in_topic = all.iter().filter(|found| found.key.topic == topic).copied();
+    assert_eq!(
+        uses(store, FileUseQuery::In(topic)).await,
+        Vec::from_iter(in_topic)
+    );
     let mut by_author = uses(store, FileUseQuery::By(author(1))).await;
     by_author.sort_by_key(|found| found.sequence);
     all.retain(|found| found.author == author(1));
@@ -575,6 +580,7 @@ async fn a_closed_store_says_so(store: &impl EventStore) {
     assert_closed(store.photo_events().await);
     assert_closed(store.file_records(vec![key(TOPIC, 1)]).await);
     assert_closed(store.all_file_records(None).await);
+    assert_closed(store.file_records_in(TOPIC).await);
     assert_closed(store.unused_file_records().await);
     assert_closed(
         store

@@ -150,6 +150,10 @@ impl FileIndex for MemoryStore {
                 uses.retain(|named| named.key == key);
                 uses.sort_by_key(|named| named.event);
             }
+            FileUseQuery::In(topic) => {
+                merge_uses(&mut uses, &plains);
+                uses.retain(|named| named.key.topic == topic);
+            }
             FileUseQuery::By(author) => uses.retain(|named| named.author == author),
             FileUseQuery::Posts {
                 topic,
@@ -200,6 +204,11 @@ impl FileIndex for MemoryStore {
     ) -> Result<Vec<FileRecord>, StoreError> {
         let is_meant =
             |record: &&FileRecord| hash.is_none_or(|hash| record.key.file.hash() == hash);
+        self.read_all(|state| state.files.values().filter(is_meant).cloned().collect())
+    }
+
+    async fn file_records_in(&self, topic: TopicId) -> Result<Vec<FileRecord>, StoreError> {
+        let is_meant = |record: &&FileRecord| record.key.topic == topic;
         self.read_all(|state| state.files.values().filter(is_meant).cloned().collect())
     }
 

@@ -23,8 +23,10 @@ impl Local {
     ) -> Result<KeptFiles, Failure> {
         let stored = self.stored();
         let (_, source) = stored.resolve_source(topic, scope).await?;
-        let mut uses = stored.store.file_uses(FileUseQuery::ALL).await?;
-        uses.retain(|named| named.key.topic == source.topic);
+        let uses = stored
+            .store
+            .file_uses(FileUseQuery::In(source.topic))
+            .await?;
         let keys_of = |is_meant: &dyn Fn(&FileUse) -> bool| {
             BTreeSet::from_iter(uses.iter().filter(|it| is_meant(it)).map(|it| it.key))
         };
@@ -45,9 +47,13 @@ impl Local {
             // Go by the file records, not by the posts that are shown. A file stays marked after a moderator has hidden
             // its post, and must lose the mark too.
             let photos = keys_of(&|named| named.by == UsedBy::Photo);
-            let records = stored.store.all_file_records(None).await?.into_iter();
+            let records = stored
+                .store
+                .file_records_in(source.topic)
+                .await?
+                .into_iter();
             let keys = records.map(|record| record.key);
-            let keys = keys.filter(|key| key.topic == source.topic && !photos.contains(key));
+            let keys = keys.filter(|key| !photos.contains(key));
             library.unkeep_all(keys.collect()).await?
         };
         let records = stored.store.file_records(keys.clone()).await?;

@@ -116,6 +116,8 @@ pub(super) async fn both_topics_share_receipts_and_files(
     let unused = async || store.unused_file_records().await.expect("read").len();
     let both = [key(plain, 1), key(plain, 2)];
     assert_eq!(keys(FileUseQuery::ALL).await, both);
+    assert_eq!(keys(FileUseQuery::In(plain)).await, both);
+    assert_eq!(keys(FileUseQuery::In(circle)).await, []);
     for key in both {
         assert_eq!(keys(FileUseQuery::Of(key)).await, [key]);
     }

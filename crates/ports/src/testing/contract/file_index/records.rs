@@ -123,6 +123,11 @@ pub(super) async fn records_are_found_by_key_hash_and_use(store: &impl EventStor
     assert_eq!(keys(store.all_file_records(None).await), sorted(&all));
     let of_hash = store.all_file_records(Some(file(1).hash())).await;
     assert_eq!(keys(of_hash), sorted(&[used, elsewhere, longer]));
+    let in_topic = Vec::from_iter(all.iter().copied().filter(|key| key.topic == used.topic));
+    assert_eq!(
+        keys(store.file_records_in(used.topic).await),
+        sorted(&in_topic)
+    );
     assert_eq!(keys(store.unused_file_records().await), sorted(&all[1..]));
 }
 
