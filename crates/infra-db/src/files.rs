@@ -51,7 +51,7 @@ const AFTER: &str = uses!("seq > ?2 ORDER BY seq");
 const OF_FILE: &str =
     uses!("topic = ?2 AND hash = ?3 AND size = ?4 ORDER BY created_at, ms, id, seq");
 
-const IN_TOPIC: &str = uses!("topic = ?2");
+pub(crate) const IN_TOPIC: &str = uses!("topic = ?2");
 
 const BY_AUTHOR: &str = uses!("author = ?2");
 

@@ -147,9 +147,12 @@ mod tests {
             };
             assert_eq!(steps.iter().find(walks), None, "{sql}\n{steps:#?}");
             // All of a topic is as much as a scan, unless a page of it is asked for; totals have one
-            // row for each.
+            // row for each. Only the uses of files are asked for as a whole.
             let walks_topic = |step: &&String| {
-                step.ends_with("(topic=?)") && !sql.contains("LIMIT") && !sql.contains("_totals")
+                step.ends_with("(topic=?)")
+                    && !sql.contains("LIMIT")
+                    && !sql.contains("_totals")
+                    && sql != files::IN_TOPIC
             };
             assert_eq!(steps.iter().find(walks_topic), None, "{sql}\n{steps:#?}");
             let sorts = steps.iter().any(|step| step.contains("TEMP B-TREE"));
