@@ -17,6 +17,7 @@ use llvm_profparser::{CoverageMapping, CoverageReport, merge_profiles};
 
 use crate::built;
 use crate::failure::{self, Failures};
+use crate::groups::LONG_STORIES;
 use crate::runner::{Selection, Tests};
 use crate::source::is_test_code;
 use crate::suite::Run;
@@ -135,9 +136,14 @@ fn count_marked(run: &Run<'_>, marks: &[&str], only: &[String]) -> anyhow::Resul
     let folder = counters(run.workspace);
     let failed = || format!("failed to write {}", folder.display());
     std::fs::create_dir_all(&folder).with_context(failed)?;
+    let within = &format!("not {LONG_STORIES}");
     run.with_retry(|names| {
         let names = if names == run.only { only } else { names };
-        count(run.workspace, &Tests::new(Selection::Marked(marks), names))
+        let tests = Tests {
+            within,
+            ..Tests::new(Selection::Marked(marks), names)
+        };
+        count(run.workspace, &tests)
     })?;
     if only.is_empty() {
         for mark in marks {

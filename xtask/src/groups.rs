@@ -35,6 +35,9 @@ const LONG_TEST_PATIENCE: f64 = 12.0;
 /// The tests of the desktop app that take longest, as a filterset of nextest.
 const LONG_DESKTOP: &str = "test(/^(devices|family|theft|burst|private)::/)";
 
+/// The subjects whose slow tests play long stories. They run in the group `heavy`, and not in `slow`.
+pub const LONG_STORIES: &str = "test(/^(stories|life_cycle|losses|own_devices|twice)::slow_/)";
+
 const DESKTOP_NEEDS: &[Prerequisite] = &[
     C_COMPILER, NODE, WEBKITGTK, WEBDRIVER, XDOTOOL, XVFB, CJK_FONTS, DBUS,
 ];
@@ -295,10 +298,13 @@ pub const GROUPS: &[Group] = &[
     },
     Group {
         name: "heavy",
-        about: "the tests that take minutes each: the examples of the help, many kills, a hundred members",
-        needs: &[C_COMPILER, JQ, PYTHON],
+        about: "the long tests: stories of removals and thefts, the examples of the help, many kills",
+        needs: &[C_COMPILER, JQ, PYTHON, FAKETIME],
         stage: Stage::Release,
-        check: Check::Alone(|run| system_tests(run, &["heavy"], "all()")),
+        check: Check::Alone(|run| {
+            let within = format!("test(/(^|::)heavy_/) | {LONG_STORIES}");
+            system_tests(run, &["heavy", "slow"], &within)
+        }),
     },
     Group {
         name: "sim-fidelity",
