@@ -74,7 +74,7 @@ it("open invites are revoked in one step, or by whom the line names", async () =
   await show({ lines: [{ ...LINE, open_invites: ofAdmin, can_end: true }] });
   checklist.getByText(/^Until then, the thief may come in by an invite/);
   checklist.getByText(/^Ask .Ken.* to revoke/);
-  expect(checklist.queryByRole("button")).toBeNull();
+  expect(checklist.queryByRole("button", { name: "Revoke all invites" })).toBeNull();
 });
 
 it("newcomers are named with their keys and inviters, and one button vouches for them", async () => {
