@@ -5,7 +5,6 @@
 
 pub(super) mod alerts;
 pub(super) mod all_posts;
-pub(super) mod backup_lacks;
 mod doctor;
 mod entries;
 pub(super) mod entry_changes;

@@ -44,8 +44,7 @@ use zeroize::Zeroizing;
 
 use super::{
     Arrivals, BookmarkQuery, Client, Cursor, DeviceAdmission, Entries, EntryForm, EntryQuery,
-    FileForm, FindQuery, FrontEnd, InboxQuery, Posts, ReadQuery, Scope, Way,
-    composed::{self, backup_lacks},
+    FileForm, FindQuery, FrontEnd, InboxQuery, Posts, ReadQuery, Scope, Way, composed,
     front_end::Query as _,
     screening::screened,
     table::{Method, Params, Pending, argument, in_span, owned, requests, to_json, topics},
@@ -1688,7 +1687,7 @@ requests! {
     /// # Errors
     /// [`Code::NoNode`], [`Code::Database`].
     "backup.lacks" [Window] BackupLacks { since: UnixMs } -> BackupLacks,
-    pub fn backup_lacks(client) = backup_lacks::lacks(client, since);
+    pub fn backup_lacks = local.find_backup_lacks(since);
 
     /// The private topics whose keys are on this device only, and in no backup that it has made. Empty while
     /// automatic backups are on, and after `backup.decline`.
