@@ -82,7 +82,7 @@ impl Platform {
         }
     }
 
-    /// The name of its folder and of its archive, such as `kukuri-0.5.0-linux-x86_64`.
+    /// The name of its folder and of its archive, such as `kukuri-0.6.0-linux-x86_64`.
     fn name(self) -> String {
         let (system, architecture) = match self {
             Self::Desktop | Self::Server => ("linux", std::env::consts::ARCH),
