@@ -1,5 +1,5 @@
 // The last backup with its age, a new one, and the automatic ones.
-import { useState } from "react";
+import { useState, type ReactNode } from "react";
 import { Archive } from "lucide-react";
 import { Button } from "../../components/Button";
 import { FileField } from "../../components/FileField";
@@ -32,36 +32,44 @@ const KEYS: readonly KeyKind[] = ["member", "owner"];
 /** How often the state of automatic backups is read while they are on. */
 const AUTO_POLL_MS = 2_000;
 
-export function Backup() {
-  const { value: auto, reload } = useRead(ipc.autoBackups, []);
+/** `children` stand below it, once it has its height. */
+export function Backup({ children }: { children: ReactNode }) {
+  const { value: auto, at, reload } = useRead(ipc.autoBackups, []);
   usePoll(auto !== null, AUTO_POLL_MS, reload);
+  // A backup from before a pairing is outdated.
+  const pairedAt = useDevices(({ view }) => view?.paired_at);
+  const after = [pairedAt, auto?.folder, auto?.made_at, auto?.is_complete];
+  // After a failure here, making a backup tells what is wrong.
+  const last = useRead(readBackups, [], { after });
+  if (at === 0 || (last.value === null && last.error === null)) return null;
   return (
     <>
-      <LastBackup auto={auto} />
+      <LastBackup auto={auto} value={last.value} reload={last.reload} />
       <AutoBackups auto={auto} onChange={reload} />
       <CheckBackup suggested={auto?.folder ?? ""} />
+      {children}
     </>
   );
 }
 
 async function readBackups() {
-  void useBackups.getState().load();
-  const backups = await ipc.backups();
+  const [backups] = await Promise.all([ipc.backups(), useBackups.getState().load()]);
   return {
     backups,
     lacks: backups.last && (await ipc.backupLacks(Date.parse(backups.last.made_at))),
   };
 }
 
-function LastBackup({ auto }: { auto: AutoBackupView | null }) {
+type LastBackupProps = {
+  auto: AutoBackupView | null;
+  value: Awaited<ReturnType<typeof readBackups>> | null;
+  reload: () => Promise<void>;
+};
+
+function LastBackup({ auto, value, reload }: LastBackupProps) {
   const t = useText();
   const language = useLanguage();
   const [isMaking, setMaking] = useState(false);
-  // A backup from before a pairing is outdated.
-  const pairedAt = useDevices(({ view }) => view?.paired_at);
-  const after = [pairedAt, auto?.folder, auto?.made_at, auto?.is_complete];
-  // After a failure here, making a backup tells what is wrong.
-  const { value, reload } = useRead(readBackups, [], { after });
   const { backups, lacks } = value ?? { backups: null, lacks: null };
   const last = backups?.last ?? null;
   const madeAt = last === null ? null : Date.parse(last.made_at);
@@ -81,10 +89,7 @@ function LastBackup({ auto }: { auto: AutoBackupView | null }) {
           <Archive size={16} strokeWidth={1.75} aria-hidden="true" />
         </span>
         <div className="grow">
-          {backups === null ? (
-            // This keeps the line free, so that the buttons below stay where they are.
-            <p className="backup-state">&nbsp;</p>
-          ) : (
+          {backups === null ? null : (
             <p className="backup-state">
               {last === null || madeAt === null
                 ? t.devices.noBackup

@@ -1,5 +1,5 @@
 // Where the owner key of each own topic is. The page knows paths of files, and never a key.
-import { useEffect, useId, useRef, useState } from "react";
+import { useEffect, useId, useRef, useState, type ReactNode } from "react";
 import { FileKey, KeyRound } from "lucide-react";
 import { Button } from "../../components/Button";
 import { ErrorNotice } from "../../components/Notice";
@@ -12,24 +12,30 @@ import type { OwnerKeyView } from "../../ipc/bindings";
 import { useTitles } from "../../stores/topics/topics";
 import { MoveOwnerKey, UseOwnerKey } from "./OwnerKeyForms";
 
-export function OwnerKeys() {
+/** `children` stand below it, once it has its height. */
+export function OwnerKeys({ children }: { children: ReactNode }) {
   const p = useText().devices.owner;
   const { value, error, reload } = useRead(ipc.ownerKeys, []);
+  if (value === null && error === null) return null;
   const keys = value ?? [];
-  if (keys.length === 0 && error === null) return null;
   return (
-    <section className="setting" aria-labelledby="owner-keys-title">
-      <h3 id="owner-keys-title" className="setting-label">
-        {p.title}
-      </h3>
-      <p className="help">{p.help}</p>
-      {error === null ? null : <ErrorNotice error={error} />}
-      <ul>
-        {keys.map((view) => (
-          <OwnerKey key={view.topic_id} view={view} onChange={() => void reload()} />
-        ))}
-      </ul>
-    </section>
+    <>
+      {keys.length === 0 && error === null ? null : (
+        <section className="setting" aria-labelledby="owner-keys-title">
+          <h3 id="owner-keys-title" className="setting-label">
+            {p.title}
+          </h3>
+          <p className="help">{p.help}</p>
+          {error === null ? null : <ErrorNotice error={error} />}
+          <ul>
+            {keys.map((view) => (
+              <OwnerKey key={view.topic_id} view={view} onChange={() => void reload()} />
+            ))}
+          </ul>
+        </section>
+      )}
+      {children}
+    </>
   );
 }
 

@@ -186,7 +186,7 @@ function Chosen({
 
 function Devices() {
   const t = useText();
-  // The sections below the list wait for it. Otherwise it would push their buttons away from under the pointer.
+  // Each section waits for the first answer of those above it, which would push its buttons from under the pointer.
   const hasAnswer = useDevices(({ view, error }) => view !== null || error !== null);
   return (
     <Group title={t.groups.devices}>
@@ -194,11 +194,11 @@ function Devices() {
       <Checklist />
       <OwnDevices />
       {hasAnswer ? (
-        <>
-          <Backup />
-          <OwnerKeys />
-          <ThisDevice />
-        </>
+        <Backup>
+          <OwnerKeys>
+            <ThisDevice />
+          </OwnerKeys>
+        </Backup>
       ) : null}
     </Group>
   );

@@ -352,6 +352,23 @@ describe("a backup", () => {
     await screen.findByRole("button", { name: "Make a backup" });
   });
 
+  it.each([
+    ["backups", "Your devices"],
+    ["backup.auto", "Your devices"],
+    ["owner_keys", "Try a backup"],
+  ] as const)("keeps the buttons below it away until %s has answered", async (held, above) => {
+    const { mock } = await openApp({ hasPrivate: true });
+    const release = holdBack(mock, held);
+    await act(async () => {
+      useView.getState().openSettings("devices");
+      await useDevices.getState().load();
+    });
+    await screen.findByRole("heading", { name: above });
+    expect(screen.queryByRole("button", { name: "Erase this profile" })).toBeNull();
+    release();
+    await screen.findByRole("button", { name: "Erase this profile" });
+  });
+
   it("is offered although the devices cannot be listed", async () => {
     const { page } = await openGroup("devices");
     await page.findByText("40 days old");
