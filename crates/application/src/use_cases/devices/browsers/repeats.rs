@@ -23,6 +23,10 @@ use crate::{
 /// The most answers, and the most journal entries, that are kept for one browser.
 const REQUESTS_MAX: usize = 256;
 
+/// The most bytes of answers that are kept for one browser. The largest go first. Those are pages of posts or values,
+/// and reading one again does no harm.
+const ANSWERS_BYTES_MAX: usize = 4 << 20;
+
 const ID_BYTES_MAX: usize = 64;
 
 /// A request of a browser, by the id that its page made.
@@ -46,13 +50,13 @@ impl RequestKey {
     }
 }
 
-/// The latest answers to one browser, oldest first.
+/// The latest answers to one browser, oldest first. They are kept as JSON text, which is far smaller than its tree.
 #[derive(Default)]
-pub(super) struct Answers(Mutex<VecDeque<(String, Arc<OnceCell<Value>>)>>);
+pub(super) struct Answers(Mutex<VecDeque<(String, Arc<OnceCell<String>>)>>);
 
 impl Answers {
     /// Returns the cell that holds the answer to a request, and adds an empty one for a new request.
-    fn slot(&self, request: &str) -> Arc<OnceCell<Value>> {
+    fn slot(&self, request: &str) -> Arc<OnceCell<String>> {
         let mut answers = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some((_, slot)) = answers.iter().find(|(id, _)| id == request) {
             return slot.clone();
@@ -64,17 +68,44 @@ impl Answers {
         answers.push_back((request.to_owned(), slot.clone()));
         slot
     }
+
+    /// Runs `work` unless the request has an answer. A repeat waits for a first try that is under way.
+    async fn once(
+        &self,
+        request: &str,
+        work: impl Future<Output = Result<Value, Failure>>,
+    ) -> Result<Value, Failure> {
+        let slot = self.slot(request);
+        let mut first = None;
+        let answering = async { work.await.map(|answer| first.insert(answer).to_string()) };
+        let text = slot.get_or_try_init(|| answering).await?;
+        self.forget_largest();
+        first.map_or_else(
+            || serde_json::from_str(text).map_err(Failure::unexpected),
+            Ok,
+        )
+    }
+
+    fn forget_largest(&self) {
+        let mut answers = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let size = |slot: &OnceCell<String>| slot.get().map_or(0, String::len);
+        while answers.iter().map(|(_, slot)| size(slot)).sum::<usize>() > ANSWERS_BYTES_MAX
+            && let Some(largest) = (0..answers.len()).max_by_key(|at| size(&answers[*at].1))
+        {
+            answers.remove(largest);
+        }
+    }
 }
 
 impl Browsers {
-    /// Runs `work` unless the request has succeeded before. A repeat waits for a first try that is under way.
+    /// Runs `work` unless the request has succeeded before.
     pub(crate) async fn once(
         &self,
         key: &RequestKey,
         work: impl Future<Output = Result<Value, Failure>>,
     ) -> Result<Value, Failure> {
-        let slot = self.session(&key.browser).await?.answers.slot(&key.request);
-        slot.get_or_try_init(|| work).await.cloned()
+        let session = self.session(&key.browser).await?;
+        session.answers.once(&key.request, work).await
     }
 
     /// Records the event that was signed for a request.
@@ -108,5 +139,28 @@ impl Browsers {
         let state = self.state().await?;
         let mut journal = state.record(&key.browser)?.journal.iter();
         Ok(journal.find(|entry| entry.request == key.request).cloned())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[tokio::test]
+    async fn large_answers_are_forgotten_before_an_older_small_one() {
+        let answers = Answers::default();
+        let ask = async |request: &str, answer: Value| {
+            let answering = answers.once(request, async { Ok(answer) });
+            answering.await.expect("answered")
+        };
+        let page = json!("x".repeat(ANSWERS_BYTES_MAX / 4));
+        ask("write", json!({"revision": 1})).await;
+        for n in 0..10 {
+            assert_eq!(ask(&format!("read {n}"), page.clone()).await, page);
+        }
+        assert_eq!(answers.0.lock().expect("not poisoned").len(), 4);
+        assert_eq!(ask("write", json!("twice")).await, json!({"revision": 1}));
     }
 }
