@@ -10,8 +10,7 @@
 //!    backup does not replace one with files that it lacks and that are still needed (`replacing`).
 //! 4. With `automatic` backups on, a node does this every day, into a `folder`. It keeps the newest archives
 //!    (`daily_archives`), and stores each file once beside them (`sealed_files`).
-//! 5. While they are off, `missing` finds the topics whose keys are in no backup, so that the user is warned. `lacks`
-//!    finds what has happened since a backup was made.
+//! 5. While they are off, `missing` finds the topics whose keys are in no backup, so that the user is warned.
 //! 6. `restore` opens a backup in a new profile, which becomes another device of the same person. It can also
 //!    check one, or unpack it for reading, which makes no device.
 //!
@@ -22,7 +21,6 @@ mod automatic;
 mod daily_archives;
 mod files;
 mod folder;
-mod lacks;
 mod missing;
 mod packing;
 mod replacing;
