@@ -106,15 +106,13 @@ pub(crate) fn read_piece(path: &Path, file: FileId, index: u32) -> Result<Vec<u8
     if index >= file.pieces() {
         return Err(FileError::Missing);
     }
-    let length = file.piece_len(index);
-    let mut piece = Vec::with_capacity(length);
-    let mut read = || {
+    let read = || {
         let mut stored = File::open(path)?;
+        let mut piece = vec![0; file.piece_len(index)];
         stored.seek(SeekFrom::Start(file.piece_range(index).start))?;
-        stored.take(length as u64).read_to_end(&mut piece)
+        stored.read_exact(&mut piece).map(|()| piece)
     };
-    let is_whole = read().map_err(stored_error)? == length;
-    is_whole.then_some(piece).ok_or(FileError::Missing)
+    read().map_err(stored_error)
 }
 
 /// Fails unless there is a file with the size of `file`.

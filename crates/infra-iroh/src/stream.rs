@@ -91,10 +91,8 @@ pub(crate) async fn read_frame(
     if length as usize > bytes_max {
         return Err(StreamError::TooLarge(u64::from(length)));
     }
-    let mut frame = Vec::with_capacity(length as usize);
-    if stream.take(length.into()).read_to_end(&mut frame).await? < length as usize {
-        return Err(StreamError::Ended);
-    }
+    let mut frame = vec![0; length as usize];
+    stream.read_exact(&mut frame).await?;
     Ok(frame)
 }
 
