@@ -181,6 +181,23 @@ fn a_profile_of_an_earlier_program_opens_whole() {
     check_first_profile(Home::new());
 }
 
+#[test]
+#[cfg(unix)]
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_an_older_backup_lacks_the_posts_of_an_earlier_program() {
+    let home = copied(Home::new(), FIRST);
+    let read = |topic| parsed(&said(&home, &["read", topic, "--json"]))["posts"].take();
+    let _node = up(&home);
+    let shown = ["shed", "読書会"].map(|topic| read(topic).as_array().map_or(0, Vec::len));
+    let mut socket = crate::socket::Script::subscribed(&home, &json!({}));
+    let lacks = socket.call("backup.lacks", &json!({"since": 0}));
+    assert_eq!(
+        lacks.expect("counted")["posts"],
+        shown.iter().sum::<usize>()
+    );
+    assert!(shown.iter().all(|count| *count > 0));
+}
+
 pub fn check_first_profile(home: Home) {
     let home = copied(home, FIRST);
     check_all(&home);

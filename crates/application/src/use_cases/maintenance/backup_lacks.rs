@@ -3,7 +3,9 @@
 //! Front ends show it so that the user can decide whether to make another one. It must never count what the backup has,
 //! and never read a large profile to its end.
 
-use kukuri_domain::{TopicId, UnixMs, topic::Visibility};
+use std::collections::BTreeSet;
+
+use kukuri_domain::{EventOrder, TopicId, UnixMs, topic::Visibility};
 
 use crate::{
     Failure,
@@ -55,7 +57,21 @@ impl Stored {
         let ids = Vec::from_iter(arrived.posts.into_iter().map(|(_, id)| id));
         // Arrival numbers stay ahead of a clock that was put back, so they only narrow the search.
         let posts = self.store.get(topic, ids).await?;
-        Ok(posts.iter().filter(|it| it.received_at > since).count())
+        let mut new = BTreeSet::from_iter(
+            (posts.iter().filter(|it| it.received_at > since)).map(|it| it.event.id()),
+        );
+        // Posts from before schema 18 have no number. The backup can lack such posts only if it has no numbered one.
+        let first = self.store.arrivals(topic, 0, 1).await?.posts.pop();
+        if new.len() < most && first.is_none_or(|(arrival, _)| arrival > after) {
+            let from = EventOrder::before(since);
+            let me = self.profile.author;
+            let written = self
+                .store
+                .posts_with_muted_from(topic, from, most as u32, me);
+            let written = written.await?.into_iter();
+            new.extend((written.filter(|it| it.received_at > since)).map(|it| it.event.id()));
+        }
+        Ok(new.len().min(most))
     }
 
     /// Whether the user is a member of this private topic, and became one after `since`.
@@ -68,12 +84,15 @@ impl Stored {
 
 #[cfg(test)]
 mod tests {
-    use kukuri_domain::{DeviceId, PeerId, TopicName};
+    use std::sync::Arc;
+
+    use kukuri_domain::{DeviceId, PeerId, TopicName, UnixMs};
 
     use crate::{
         ports::Identity as _,
         testing::{
-            eventually, network::Hub, pairing::FakeLink, profile::FakeProfile, vault::FakeIdentity,
+            clock::TokioClock, eventually, network::Hub, pairing::FakeLink, profile::FakeProfile,
+            vault::FakeIdentity,
         },
     };
 
@@ -110,5 +129,23 @@ mod tests {
         added.expect("added");
         let lacks = client.backup_lacks(made_at).await.expect("it is counted");
         assert!(lacks.has_new_device);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_post_from_before_the_backup_does_not_count_after_the_clock_was_put_back() {
+        let clock = TokioClock::new(FakeProfile::default().clock.now().unix);
+        let profile = FakeProfile::with_clock(Arc::new(clock.clone()));
+        let node = profile.start(&Hub::new(), &FakeLink::default()).await;
+        let client = &node.client;
+        let name: TopicName = "home".parse().expect("a name");
+        client.create_private(name.clone()).await.expect("founded");
+        let count = async |since| client.backup_lacks(since).await.expect("counted").posts;
+        clock.set_ahead_ms(60_000);
+        client.post(&name, "ahead").await.expect("posted");
+        clock.set_ahead_ms(0);
+        let made_at = UnixMs(client.now().0 + 1_000);
+        let before = count(made_at).await;
+        client.post(&name, "saved").await.expect("posted");
+        assert_eq!(count(made_at).await, before);
     }
 }
