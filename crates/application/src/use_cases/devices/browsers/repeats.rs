@@ -23,9 +23,11 @@ use crate::{
 /// The most answers, and the most journal entries, that are kept for one browser.
 const REQUESTS_MAX: usize = 256;
 
-/// The most bytes of answers that are kept for one browser. The largest go first. Those are pages of posts or values,
-/// and reading one again does no harm.
+/// The most bytes of earlier answers that are kept for one browser. The largest go first, and their ids stay.
 const ANSWERS_BYTES_MAX: usize = 4 << 20;
+
+/// What is kept in place of an answer that had to go. No JSON is empty.
+const FORGOTTEN: &str = "";
 
 const ID_BYTES_MAX: usize = 64;
 
@@ -79,20 +81,27 @@ impl Answers {
         let mut first = None;
         let answering = async { work.await.map(|answer| first.insert(answer).to_string()) };
         let text = slot.get_or_try_init(|| answering).await?;
-        self.forget_largest();
+        if text == FORGOTTEN {
+            let cause = "it was carried out before, and its answer is no longer kept".to_owned();
+            return Err(NodeProblem::InvalidRequest { cause }.into());
+        }
+        self.forget_largest_except(request);
         first.map_or_else(
             || serde_json::from_str(text).map_err(Failure::unexpected),
             Ok,
         )
     }
 
-    fn forget_largest(&self) {
+    /// Spares the answer that is being sent, because the page may ask for it again in a moment.
+    fn forget_largest_except(&self, request: &str) {
         let mut answers = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let earlier = answers.iter_mut().filter(|(id, _)| id != request);
+        let mut slots = Vec::from_iter(earlier.map(|(_, slot)| slot));
         let size = |slot: &OnceCell<String>| slot.get().map_or(0, String::len);
-        while answers.iter().map(|(_, slot)| size(slot)).sum::<usize>() > ANSWERS_BYTES_MAX
-            && let Some(largest) = (0..answers.len()).max_by_key(|at| size(&answers[*at].1))
+        while slots.iter().map(|slot| size(slot)).sum::<usize>() > ANSWERS_BYTES_MAX
+            && let Some(largest) = slots.iter_mut().max_by_key(|slot| size(slot))
         {
-            answers.remove(largest);
+            **largest = Arc::new(OnceCell::from(FORGOTTEN.to_owned()));
         }
     }
 }
@@ -149,18 +158,18 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn large_answers_are_forgotten_before_an_older_small_one() {
+    async fn large_answers_are_forgotten_first_and_no_request_runs_twice() {
         let answers = Answers::default();
         let ask = async |request: &str, answer: Value| {
-            let answering = answers.once(request, async { Ok(answer) });
-            answering.await.expect("answered")
+            answers.once(request, async { Ok(answer) }).await.ok()
         };
-        let page = json!("x".repeat(ANSWERS_BYTES_MAX / 4));
-        ask("write", json!({"revision": 1})).await;
-        for n in 0..10 {
-            assert_eq!(ask(&format!("read {n}"), page.clone()).await, page);
+        let large = json!("x".repeat(ANSWERS_BYTES_MAX));
+        ask("small", json!({"revision": 1})).await;
+        for request in ["first", "second", "second"] {
+            assert_eq!(ask(request, large.clone()).await.as_ref(), Some(&large));
         }
-        assert_eq!(answers.0.lock().expect("not poisoned").len(), 4);
-        assert_eq!(ask("write", json!("twice")).await, json!({"revision": 1}));
+        assert_eq!(ask("first", json!("twice")).await, None);
+        let small = ask("small", json!("twice")).await;
+        assert_eq!(small, Some(json!({"revision": 1})));
     }
 }
