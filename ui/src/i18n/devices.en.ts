@@ -12,6 +12,7 @@ const have = (names: readonly string[]) => (names.length === 1 ? "has" : "have")
 
 export const devicesEn = {
   title: "Your devices",
+  loading: "Loading…",
   help: "They all use your account. To add a phone, choose “Use kukuri on your phone”.",
   thisDevice: "this device",
   named: (peer: string) => `Device ${peer.slice(0, 8)}`,

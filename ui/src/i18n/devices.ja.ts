@@ -6,6 +6,7 @@ const politely = (names: readonly string[]) => names.map((name) => `${name}\u00a
 
 export const devicesJa: typeof devicesEn = {
   title: "あなたのデバイス",
+  loading: "読み込んでいます…",
   help: "どのデバイスでも同じアカウントを使います。スマートフォンは「スマートフォンで kukuri を使う」から追加します。",
   thisDevice: "このデバイス",
   named: (peer) => `デバイス ${peer.slice(0, 8)}`,

@@ -22,6 +22,7 @@ import { useToasts } from "../../stores/app/toasts";
 import { BackupFiles } from "../files/BackupFiles";
 import { AutoBackups } from "./AutoBackups";
 import { CheckBackup } from "./CheckBackup";
+import { Loading } from "./Loading";
 import { useBackupPassphrase } from "./useBackupPassphrase";
 
 /** From this age on a backup is told in ochre. */
@@ -41,7 +42,7 @@ export function Backup({ children }: { children: ReactNode }) {
   const after = [pairedAt, auto?.folder, auto?.made_at, auto?.is_complete];
   // After a failure here, making a backup tells what is wrong.
   const last = useRead(readBackups, [], { after });
-  if (at === 0 || (last.value === null && last.error === null)) return null;
+  if (at === 0 || (last.value === null && last.error === null)) return <Loading />;
   return (
     <>
       <LastBackup auto={auto} value={last.value} reload={last.reload} />

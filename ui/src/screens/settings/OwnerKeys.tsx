@@ -10,13 +10,14 @@ import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { OwnerKeyView } from "../../ipc/bindings";
 import { useTitles } from "../../stores/topics/topics";
+import { Loading } from "./Loading";
 import { MoveOwnerKey, UseOwnerKey } from "./OwnerKeyForms";
 
 /** `children` stand below it, once it has its height. */
 export function OwnerKeys({ children }: { children: ReactNode }) {
   const p = useText().devices.owner;
   const { value, error, reload } = useRead(ipc.ownerKeys, []);
-  if (value === null && error === null) return null;
+  if (value === null && error === null) return <Loading />;
   const keys = value ?? [];
   return (
     <>

@@ -365,8 +365,10 @@ describe("a backup", () => {
     });
     await screen.findByRole("heading", { name: above });
     expect(screen.queryByRole("button", { name: "Erase this profile" })).toBeNull();
+    await screen.findByText("Loading…");
     release();
     await screen.findByRole("button", { name: "Erase this profile" });
+    expect(screen.queryByText("Loading…")).toBeNull();
   });
 
   it("is offered although the devices cannot be listed", async () => {
