@@ -10,7 +10,8 @@
 //! 5. It overwrites the parcels that differ from that (`packing`), as fast as the `budget` allows.
 //! 6. It counts a parcel only when the relay has given it back (`connection`), and tells the user no more (`status`).
 //!
-//! It also carries the `requests` of newcomers, and tells the membership when it may admit them.
+//! It also carries the `requests` of newcomers, and tells the membership when it may admit them. A device
+//! whose address the others may not know is found by one of the `calls`.
 //!
 //! `link` pauses after a relay's failures, and a new relay must pass the `trial`. `uploads` has the rules by which the
 //! files of posts wait at file servers.
@@ -19,6 +20,7 @@
 
 mod backoff;
 mod budget;
+mod calls;
 mod connection;
 mod io;
 mod link;
@@ -218,7 +220,7 @@ impl Mailboxes {
             (Some(topic), None) => topic.retry_later(now),
             (Some(topic), Some(parcel)) if topic.version() == sealing.version => {
                 if let Some(replica) = topic.replicas.get_mut(url)
-                    && sealing.parcel.invite.is_none()
+                    && sealing.parcel.address.is_none()
                 {
                     replica.record_sent(sealing.parcel.label, parcel.id());
                 }

@@ -101,7 +101,7 @@ use witnesses::Witnesses;
 pub use calling::OwnCall;
 pub use leaving::is_left;
 pub use lots::ROTATE_DAYS;
-pub use mailbox::{Members, PlacedDevice, SideParcel};
+pub use mailbox::{Members, PlacedDevice, SideParcel, Writer};
 pub use meeting::EndingInvite;
 pub use outbox::Unheard;
 pub use witnesses::WITNESSES;

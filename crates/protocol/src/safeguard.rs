@@ -155,7 +155,7 @@ safeguards! {
     WaitForTakings,
     /// A device reads a mailbox before it writes into it.
     ReadBeforeWriting,
-    /// A restored device compares logs before it writes into a mailbox.
+    /// A restored device writes only its call into a mailbox until a member has answered.
     CompareBeforeWriting,
     /// A parcel is sealed only for the devices that have access now.
     SealForPlaces,

@@ -135,7 +135,7 @@ export const mailboxEn = {
     lost_device:
       "Your messages stay out of the mailbox while a lost device could read them. They arrive when you are online together.",
     restored:
-      "This device is new to the topic, or was restored from a backup. Your messages stay out of the mailbox until it has been online with a member once.",
+      "This device is new to the topic, or was restored from a backup. Your messages stay out of the mailbox until a member's kukuri has answered it.",
     too_many_devices:
       "Your messages stay out of the mailbox, because this topic has more than 32 devices.",
     flooded_log:

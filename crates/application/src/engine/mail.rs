@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{DeviceId, EventId, PeerId, SignedEvent, TopicId, roster::EpochSecret};
-use kukuri_protocol::membership::{self, Done, Members, Refused};
+use kukuri_protocol::membership::{self, Done, Members, Refused, Writer};
 use tokio::sync::oneshot;
 
 use super::{
@@ -22,7 +22,7 @@ impl Engine {
     pub(crate) async fn take_statements(
         &self,
         id: TopicId,
-        statements: BTreeMap<DeviceId, Vec<SignedEvent>>,
+        statements: BTreeMap<Writer, Vec<SignedEvent>>,
         secrets: Vec<(EventId, EpochSecret)>,
     ) -> Result<Members, PrivateError> {
         let has_statements = !statements.is_empty();
@@ -64,13 +64,21 @@ impl Engine {
 }
 
 impl TopicHandle {
-    /// Records which statements the parcels of each device hold, so that this device's own count as heard.
+    /// Records which statements the parcels of each device hold, so that this device's own count as heard. If one of
+    /// the devices `has_same_devices` in its log, that answers this device's call.
     pub(crate) async fn confirm_statements(
         &self,
         held: BTreeMap<DeviceId, BTreeSet<EventId>>,
+        has_same_devices: bool,
     ) -> Result<(), GroupError> {
-        if let Some(group) = self.group().filter(|_| !held.is_empty()) {
-            let command = membership::Command::ConfirmByMail(held);
+        if let Some(group) = self
+            .group()
+            .filter(|_| !held.is_empty() || has_same_devices)
+        {
+            let command = membership::Command::ConfirmByMail {
+                held,
+                has_same_devices,
+            };
             group.command(command).await?;
         }
         Ok(())

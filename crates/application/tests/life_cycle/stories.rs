@@ -110,7 +110,7 @@ stories! {
     ReadBeforeWriting for 34: a_removal_waits_in_the_mailbox,
     CompareBeforeWriting for 34: a_restored_device_cannot_open_the_removal,
     SealForPlaces for 27: a_removed_member_has_every_parcel,
-    DepositOthersStatements for 33: a_restored_device_has_met_only_one_member,
+    DepositOthersStatements for 33: a_newcomer_has_met_only_one_member,
     WantForParcelLife for 32: a_deletion_is_three_weeks_old,
     DepositSecret for 35: the_new_epoch_goes_through_the_mailbox,
     ResealParcels for 31: a_parcel_is_older_than_a_removal,

@@ -2,6 +2,7 @@
 //!
 //! The life cycle simulation shows that each rule is needed; these tests show what users and relays see.
 
+mod calls;
 mod choices;
 mod clocks;
 mod crossings;

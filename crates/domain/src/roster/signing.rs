@@ -47,6 +47,11 @@ impl Signing {
         Ok(event.verify().expect("its own key signed it"))
     }
 
+    fn for_mailbox(&self, group: GroupId) -> Option<RequestSecret> {
+        let tweak = Tweak::for_address(group, DeviceId(self.public));
+        RequestSecret::new(*tweak.apply_to_secret(&self.secret)?)
+    }
+
     fn call(&self, group: GroupId, endpoint: PeerId) -> Call {
         let event = self.sign(Call::draft(group, endpoint));
         let event = event.expect("a hash is within the limits of an event");
@@ -103,7 +108,8 @@ signing_key! {
 }
 
 signing_key! {
-    /// The key that writes at an invite's address in the mailbox. Every holder of the ticket has it.
+    /// The key that writes at the address of an invite key or a member key in the mailbox. Every holder of that key
+    /// has it.
     RequestSecret => AuthorId
 }
 
@@ -134,6 +140,11 @@ impl MemberSecret {
     /// Signs the call of `endpoint` in the topic `group`.
     pub fn call(&self, group: GroupId, endpoint: PeerId) -> Call {
         self.0.call(group, endpoint)
+    }
+
+    /// Derives the key of [`MemberKey::mailbox_address`].
+    pub fn for_calls(&self, group: GroupId) -> Option<RequestSecret> {
+        self.0.for_mailbox(group)
     }
 
     /// The key in hex, to be sealed for another member key (NIP-44).
@@ -174,8 +185,14 @@ impl InviteSecret {
 
     /// Derives the key of [`InviteKey::mailbox_address`].
     pub fn for_requests(&self, group: GroupId) -> Option<RequestSecret> {
-        let tweak = Tweak::for_address(group, DeviceId(self.key().0));
-        RequestSecret::new(*tweak.apply_to_secret(self.expose())?)
+        self.0.for_mailbox(group)
+    }
+}
+
+impl MemberKey {
+    /// The address at which a call by this key waits: the one that the key would have as a device.
+    pub fn mailbox_address(&self, group: GroupId) -> Option<Address> {
+        group.mailbox_address(DeviceId(self.0))
     }
 }
 

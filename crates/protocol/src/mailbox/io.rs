@@ -13,7 +13,7 @@ use kukuri_domain::{
 };
 use kukuri_ports::{FromRelay, RelayError, ToRelay};
 
-use crate::membership::Members;
+use crate::membership::{Members, Writer};
 
 /// Identifies one connection to a relay.
 pub type ConnectionId = u64;
@@ -128,7 +128,7 @@ pub enum Job {
     /// Give the statements of these writers to the membership, and wait until they are stored and in force.
     Merge {
         /// The new statements in each writer's parcels.
-        statements: BTreeMap<DeviceId, Vec<SignedEvent>>,
+        statements: BTreeMap<Writer, Vec<SignedEvent>>,
         /// The writes to entries in each writer's parcels. If two writers remove each other, no
         /// [`Job::Take`] will deliver the notices among these.
         writes: BTreeMap<DeviceId, Vec<SignedEvent>>,
@@ -179,6 +179,8 @@ pub struct Mail {
     pub receipts: BTreeMap<PeerId, BTreeSet<EventId>>,
     /// The statements that the parcels of each device hold or name.
     pub held_statements: BTreeMap<DeviceId, BTreeSet<EventId>>,
+    /// Whether another device has sealed a parcel for exactly the devices to which this one's log gives access.
+    pub has_same_devices: bool,
     /// The events that the user's devices have left only for each other. They belong to another topic.
     pub for_own_devices: Vec<SignedEvent>,
     /// When the devices of other people last wrote a parcel, by their own clocks.
@@ -230,6 +232,6 @@ pub struct UnsealedParcel {
     pub contents: Contents,
     /// The addresses that get a slot. Without any, the parcel is blank.
     pub readers: Vec<Address>,
-    /// The key that writes it if it is a request, in place of this device's.
-    pub invite: Option<RequestSecret>,
+    /// The key that writes it if it is a request or a call, in place of this device's.
+    pub writer: Option<RequestSecret>,
 }

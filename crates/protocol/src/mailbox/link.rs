@@ -288,7 +288,7 @@ impl Link {
             topic,
             version,
             parcel: OwnParcel {
-                invite: unsealed.invite.as_ref().map(|key| key.key()),
+                address: unsealed.writer.as_ref().map(|key| key.key()),
                 ..OwnParcel::new(unsealed.label, contents)
             },
         });

@@ -26,8 +26,8 @@ pub(super) struct OwnParcel {
     pub(super) label: ParcelLabel,
     /// `None` if it is blank, or does not open.
     pub(super) summary: Option<Summary>,
-    /// The address of its invite, if it is a request.
-    pub(super) invite: Option<Address>,
+    /// Its address if it is a request or a call, which are not at this device's own.
+    pub(super) address: Option<Address>,
 }
 
 /// The ids in a parcel.
@@ -64,6 +64,8 @@ pub(super) enum Load {
     Side(usize),
     /// The request at this address of an invite: this device's own, or a blank one.
     Request(Address),
+    /// This device's call.
+    Call,
 }
 
 impl OwnParcel {
@@ -81,7 +83,7 @@ impl OwnParcel {
         Self {
             label,
             summary,
-            invite: None,
+            address: None,
         }
     }
 
@@ -92,7 +94,7 @@ impl OwnParcel {
         for_members.flat_map(|it| it.events.iter().copied())
     }
 
-    fn holds(&self, side: &SideParcel) -> bool {
+    pub(super) fn holds(&self, side: &SideParcel) -> bool {
         self.summary.as_ref().is_some_and(|it| {
             let ids = side.events.iter().map(SignedEvent::id);
             it.sealed_for == side.sealed_for() && ids.eq(it.events.iter().copied())

@@ -17,6 +17,7 @@ use kukuri_domain::{
 use super::{
     ConnectionId, Parcel, Role,
     budget::Urgency,
+    calls::Calls,
     connection::ANSWER_MS,
     link::Link,
     packing::{self, Due, Load, OwnParcel, OwnParcels},
@@ -53,7 +54,7 @@ pub(super) struct Replica {
     pub(super) head_receipts: BTreeMap<Address, Arc<BTreeSet<EventId>>>,
     /// The decrypted parcels whose contents are not stored yet.
     pub(super) waiting: BTreeMap<ParcelId, Waiting>,
-    /// The requests, by the addresses of their invites.
+    /// The requests and the calls, by their addresses.
     pub(super) requests: BTreeMap<Address, Request>,
     pub(super) due: Vec<Due>,
     /// The time since which some parcel has always been due.
@@ -239,10 +240,10 @@ impl Replica {
         true
     }
 
-    /// Keeps the request at the address of an invite, unless a later one has come.
-    pub(super) fn add_request(&mut self, invite: Address, parcel: Parcel) {
+    /// Keeps a request or a call, unless a later one has come.
+    pub(super) fn add_request(&mut self, address: Address, parcel: Parcel) {
         let label = parcel.label;
-        let key = (invite, label.number);
+        let key = (address, label.number);
         if label.number != REQUEST || self.read.dates.get(&key) >= Some(&label.created_at) {
             return;
         }
@@ -252,7 +253,7 @@ impl Replica {
             is_blank: parcel.is_blank,
             unseen: parcel.contents.map(|it| it.events).unwrap_or_default(),
         };
-        self.requests.insert(invite, request);
+        self.requests.insert(address, request);
     }
 
     /// Ends the fetch of an address, and forgets the parcels that the relay did not return.
@@ -319,13 +320,13 @@ impl Replica {
 
     /// Records that the relay has returned a parcel that was just written.
     pub(super) fn add_stored(&mut self, parcel: OwnParcel, now: Now) {
-        if let Some(invite) = parcel.invite {
+        if let Some(address) = parcel.address {
             let request = Request {
                 is_blank: parcel.summary.is_none(),
                 parcel,
                 unseen: Vec::new(),
             };
-            self.requests.insert(invite, request);
+            self.requests.insert(address, request);
             return;
         }
         if parcel.label.number == HEAD {
@@ -346,7 +347,13 @@ impl Replica {
         self.receipts_at_ms = 0;
     }
 
-    pub(super) fn plan(&mut self, wanted: Option<&Wanted>, invites: &Invites, now: Now) {
+    pub(super) fn plan(
+        &mut self,
+        wanted: Option<&Wanted>,
+        invites: &Invites,
+        calls: &Calls,
+        now: Now,
+    ) {
         if self.due.is_empty() {
             self.due_since_ms = now.mono_ms;
         }
@@ -360,6 +367,9 @@ impl Replica {
         if let Some(wanted) = wanted.filter(|it| it.may_write() && self.role == Role::Use) {
             let request = self.plan_request(wanted, invites, now);
             self.due.extend(request);
+        }
+        if self.role == Role::Use {
+            self.due.extend(calls.plan(&self.requests, now.unix));
         }
     }
 

@@ -21,7 +21,7 @@ use super::{
 };
 use crate::membership::{MailboxInvites, OpenInvite};
 
-/// The number of a request among the parcels of its address.
+/// The number of a request or a call among the parcels of its address.
 pub(super) const REQUEST: u8 = 1;
 
 /// The invites of one topic, by their addresses.
@@ -52,7 +52,7 @@ pub(super) struct Awaited {
     is_late: bool,
 }
 
-/// A request as a relay gave it.
+/// A request or a call as a relay gave it.
 #[derive(Debug)]
 pub(super) struct Request {
     pub(super) parcel: OwnParcel,
@@ -118,10 +118,10 @@ impl Invites {
         own: Address,
     ) -> Option<UnsealedParcel> {
         if let Some(closed) = self.closed.get(&invite) {
-            parcel.invite = Some(closed.secret.clone());
+            parcel.writer = Some(closed.secret.clone());
         } else {
             let awaited = self.awaited.as_ref()?;
-            parcel.invite = Some(awaited.secret.clone());
+            parcel.writer = Some(awaited.secret.clone());
             parcel.contents.events.clone_from(&awaited.events);
             parcel.readers = vec![awaited.maker, own];
         }

@@ -6,6 +6,7 @@
 //! removal and deliver a post, which this device would pass on to the removed member.
 
 mod admissions;
+mod merging;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -23,6 +24,7 @@ use kukuri_ports::RelayError;
 
 use super::{
     ConnectionId, Job, Mail, Parcel, Role, Snapshot, TopicInput, UnsealedParcel,
+    calls::Calls,
     connection::Report,
     link::{Link, Progress},
     packing::{Due, Load, OwnParcel},
@@ -61,6 +63,7 @@ pub(super) struct Topic {
     /// The addresses that have left since they were fetched, each with the statement of its leave.
     leavers: BTreeMap<Address, EventId>,
     invites: Invites,
+    calls: Calls,
     /// The events of requests whose review has failed.
     unreviewed: Vec<SignedEvent>,
     began_at: UnixMs,
@@ -123,6 +126,7 @@ impl Topic {
             addresses: BTreeMap::new(),
             leavers: BTreeMap::new(),
             invites: Invites::default(),
+            calls: Calls::default(),
             unreviewed: Vec::new(),
             began_at: now.unix,
             arrived: Vec::new(),
@@ -306,16 +310,23 @@ impl Topic {
         true
     }
 
-    /// The addresses that are read: those with access, those of invites, and that of an awaited invite's maker.
+    /// The addresses that are read: those with access, that of an awaited invite's maker, and the shared ones.
     fn list_read(&self) -> impl Iterator<Item = Address> {
-        let devices = self.addresses.keys().copied();
-        devices.chain(self.invites.addresses())
+        self.addresses.keys().copied().chain(self.list_shared())
+    }
+
+    /// The addresses of requests and calls, at which several devices can write.
+    fn list_shared(&self) -> impl Iterator<Item = Address> {
+        self.invites.addresses().chain(self.calls.addresses())
     }
 
     pub(super) fn subscribed_at(&self, url: &RelayUrl) -> impl Iterator<Item = Address> {
         let is_used = self.uses(url) && self.replicas[url].role == Role::Use;
-        // Subscribe to the own address too, to notice if the profile has been copied.
-        self.list_read().filter(move |_| is_used)
+        // Subscribe to the own address too, to notice if the profile has been copied. But do not watch the own call,
+        // or two devices that call by one key would overwrite each other without end.
+        let own_call = self.calls.own_address();
+        self.list_read()
+            .filter(move |address| is_used && Some(*address) != own_call)
     }
 
     pub(super) fn take_unread(&mut self, url: &RelayUrl) -> Option<Address> {
@@ -344,6 +355,7 @@ impl Topic {
             // The relay may or may not have the parcel now, so fetch the own address again.
             Report::NotStored(RelayError::NotKept | RelayError::Silent) => {
                 let written = self.invites.addresses().chain([self.own]);
+                let written = written.chain(self.calls.own_address());
                 return written.for_each(|address| replica.add_unread(address, now));
             }
             Report::NotStored(_) => return,
@@ -363,6 +375,7 @@ impl Topic {
 
     fn add_parcels(&mut self, arrivals: Vec<Arrival>, opened: Vec<Option<Parcel>>) {
         let mut opened = opened.into_iter();
+        let shared = BTreeSet::from_iter(self.list_shared());
         for arrival in arrivals {
             let parcels = Vec::from_iter(arrival.parcels.iter().zip(opened.by_ref()));
             let replica = self.replicas.get_mut(&arrival.relay);
@@ -375,7 +388,7 @@ impl Topic {
                 let Some(parcel) = parcel else {
                     continue;
                 };
-                if self.invites.addresses().any(|invite| invite == writer) {
+                if shared.contains(&writer) {
                     replica.add_request(writer, parcel);
                     continue;
                 }
@@ -424,8 +437,11 @@ impl Topic {
             return None;
         }
         if !Safeguard::StatementsFirst.is_on()
-            && let Some(job) =
-                self.take_job(|_, parcel| self.new_statements(&parcel.contents).next().is_none())
+            && let Some(job) = self.take_job(|_, parcel| {
+                self.new_statements(&parcel.contents.events)
+                    .next()
+                    .is_none()
+            })
         {
             return Some(job);
         }
@@ -439,13 +455,8 @@ impl Topic {
         if self.must_know_members() {
             return Some(self.load_job());
         }
-        let statements = self.statements_at(&ripe);
-        if !statements.is_empty() {
-            let writes = statements
-                .keys()
-                .map(|writer| (*writer, self.writes_at(&ripe, *writer)))
-                .collect();
-            return Some((Running::Merge(ripe), Job::Merge { statements, writes }));
+        if let Some(job) = self.merge_job(&ripe) {
+            return Some((Running::Merge(ripe), job));
         }
         self.mark_merged(&ripe);
         for (url, replica) in &mut self.replicas {
@@ -519,7 +530,9 @@ impl Topic {
         };
         let addresses = BTreeMap::from_iter(devices.filter_map(address_of));
         let read = BTreeSet::from_iter(self.list_read());
-        let new = addresses.keys().copied().chain(invites.addresses());
+        let calls = Calls::new(self.group, &wanted.members);
+        let shared = BTreeSet::from_iter(invites.addresses().chain(calls.addresses()));
+        let new = addresses.keys().chain(&shared).copied();
         for address in new.filter(|it| !read.contains(it) && Safeguard::ReadNewAddresses.is_on()) {
             let replicas = self.replicas.values_mut();
             for replica in replicas.filter(|replica| replica.role != Role::Clear) {
@@ -538,7 +551,7 @@ impl Topic {
                 .receipts
                 .retain(|(writer, _), _| addresses.contains_key(writer));
             let requests = &mut replica.requests;
-            requests.retain(|address, _| invites.addresses().any(|it| it == *address));
+            requests.retain(|address, _| shared.contains(address));
         }
         self.addresses = addresses;
         let ends = invites
@@ -550,6 +563,7 @@ impl Topic {
             .filter_map(|end| end.0.checked_sub(now.unix.0));
         self.invite_ends_in_ms = ends_in_ms.filter(|ms| *ms > 0).min().unwrap_or(u64::MAX);
         self.invites = invites;
+        self.calls = calls;
         self.changes.has_new_post |= self
             .wanted
             .as_ref()
@@ -559,68 +573,12 @@ impl Topic {
         self.must_plan = true;
     }
 
-    /// The new statements that wait at these relays, by the device that wrote their parcel.
-    fn statements_at(&self, relays: &[RelayUrl]) -> BTreeMap<DeviceId, Vec<SignedEvent>> {
-        let mut by_writer: BTreeMap<DeviceId, Vec<SignedEvent>> = BTreeMap::new();
-        let waiting = relays.iter().flat_map(|url| &self.replicas[url].waiting);
-        for ((writer, _), parcel) in waiting.filter(|(_, parcel)| !parcel.is_merged) {
-            if let Some(device) = self.addresses.get(writer) {
-                let new = self.new_statements(&parcel.contents).cloned();
-                by_writer.entry(*device).or_default().extend(new);
-            }
-        }
-        by_writer.retain(|_, statements| {
-            // Remove only identical copies, because a forged statement may claim the id of a
-            // genuine one.
-            statements.sort_by_key(SignedEvent::order);
-            statements.dedup();
-            !statements.is_empty()
-        });
-        by_writer
-    }
-
-    /// The writes to entries that wait at these relays in the parcels of a device.
-    fn writes_at(&self, relays: &[RelayUrl], device: DeviceId) -> Vec<SignedEvent> {
-        let waiting = relays.iter().flat_map(|url| &self.replicas[url].waiting);
-        waiting
-            .filter(|((writer, _), _)| self.addresses.get(writer) == Some(&device))
-            .flat_map(|(_, parcel)| &parcel.contents.events)
-            .filter(|event| event.entry().is_some())
-            .cloned()
-            .collect()
-    }
-
-    fn new_statements<'a>(
-        &'a self,
-        contents: &'a Contents,
-    ) -> impl Iterator<Item = &'a SignedEvent> {
-        let is_known = |id| {
-            self.wanted
-                .as_ref()
-                .is_some_and(|it| it.members.log.contains(&id))
-        };
-        let events = contents.events.iter();
-        events.filter(move |event| event.is_statement() && !is_known(event.id()))
-    }
-
-    fn mark_merged(&mut self, relays: &[RelayUrl]) {
-        for (_, replica) in self
-            .replicas
-            .iter_mut()
-            .filter(|(url, _)| relays.contains(url))
-        {
-            replica
-                .waiting
-                .values_mut()
-                .for_each(|it| it.is_merged = true);
-        }
-    }
-
     /// Builds the job that stores the waiting parcels. A parcel is ready if its writer has access
     /// or has brought its own leave, and the log has the removals that its writer knew. The others
     /// keep waiting, because a later statement may make them ready.
     fn take_job(&self, may_take: impl Fn(&Replica, &Waiting) -> bool) -> Option<(Running, Job)> {
-        let members = &self.wanted.as_ref().filter(|it| it.members.is_in)?.members;
+        let wanted = self.wanted.as_ref().filter(|it| it.members.is_in)?;
+        let members = &wanted.members;
         let knows_takings = |contents: &Contents| {
             contents.takings.iter().all(|id| members.log.contains(id))
                 || !Safeguard::WaitForTakings.is_on()
@@ -661,6 +619,8 @@ impl Topic {
                     let of_writer = mail.held_statements.entry(self.addresses[writer]);
                     of_writer.or_default().insert(statement);
                 }
+                mail.has_same_devices |=
+                    *writer != self.own && contents.sealed_for == wanted.sealed_for;
                 mail.secrets.extend(contents.secret.clone());
                 for endpoint in device.endpoints.iter().filter(|_| *writer != self.own) {
                     let confirmed = replica.list_confirmed(&contents.receipts);
@@ -710,7 +670,7 @@ impl Topic {
         }
         let mut changes = mem::take(&mut self.changes);
         for replica in self.replicas.values_mut() {
-            replica.plan(self.wanted.as_ref(), &self.invites, now);
+            replica.plan(self.wanted.as_ref(), &self.invites, &self.calls, now);
         }
         let is_cleared = |_: &RelayUrl, replica: &mut Replica| {
             replica.role != Role::Use && replica.read_ended_ms().is_some() && replica.due.is_empty()
@@ -749,8 +709,10 @@ impl Topic {
 
     pub(super) fn compose(&self, url: &RelayUrl, due: &Due, now: Now) -> Option<UnsealedParcel> {
         let replica = self.replica(url)?;
+        let shared = |address| replica.requests.get(&address).map(|it| &it.parcel);
         let old = match due.load {
-            Load::Request(invite) => replica.requests.get(&invite).map(|it| &it.parcel),
+            Load::Request(invite) => shared(invite),
+            Load::Call => shared(self.calls.own_address()?),
             _ => replica.own.get(&due.number),
         };
         let old = old.filter(|_| Safeguard::DateParcelsLater.is_on());
@@ -763,7 +725,7 @@ impl Topic {
             },
             contents: Contents::default(),
             readers: Vec::new(),
-            invite: None,
+            writer: None,
         };
         let wanted = match (&due.load, &self.wanted) {
             (Load::Blank, _) => return Some(unsealed),
@@ -772,8 +734,16 @@ impl Topic {
         };
         let contents = &mut unsealed.contents;
         let mut readers = &wanted.members.readers;
-        if let Load::Side(index) = due.load {
-            let side = wanted.side_parcels.get(index)?;
+        let side = match due.load {
+            Load::Side(index) => Some(wanted.side_parcels.get(index)?),
+            Load::Call => {
+                let call = self.calls.own.as_ref()?;
+                unsealed.writer = Some(call.secret.clone());
+                Some(&call.parcel)
+            }
+            _ => None,
+        };
+        if let Some(side) = side {
             contents.sealed_for = side.sealed_for();
             contents.events.clone_from(&side.events);
             readers = &side.readers;

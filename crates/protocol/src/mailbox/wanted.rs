@@ -35,8 +35,8 @@ pub(super) const LIFE_MS_MAX: u64 = PARCEL_LIFE_MS + DAY_MS;
 pub enum Pause {
     /// The topic warns of a lost device, which could open them. Statements still go in.
     LostDevice,
-    /// This device came from a backup, or by an owner key or a shared secret, and has not yet compared logs with a
-    /// member.
+    /// This device came from a backup, or by an owner key or a shared secret, and no member has answered it
+    /// yet.
     Restored,
     /// The topic has more than 32 devices.
     TooManyDevices,
@@ -199,7 +199,7 @@ impl Wanted {
         new.any(|event| !event.is_statement() || self.members.takings.contains(&event.id()))
     }
 
-    /// Whether the device writes anything but blank parcels.
+    /// Whether the device writes anything but blank parcels and its call.
     pub(super) fn may_write(&self) -> bool {
         matches!(self.pause, None | Some(Pause::LostDevice))
     }

@@ -243,10 +243,13 @@ impl Membership {
             .or(owner.filter(|_| !Safeguard::CheckCalls.is_on()))
     }
 
+    /// Whether a member key is in, and has not left.
+    pub(super) fn may_call(&self, key: MemberKey) -> bool {
+        self.state.members.contains_key(&key) && !self.departed.contains(&key)
+    }
+
     fn may_dial(&self, peer: PeerId, key: SignerKey) -> bool {
-        let member = MemberKey(key.0);
-        let is_good = self.owner_signer() == Some(key)
-            || (self.state.members.contains_key(&member) && !self.departed.contains(&member));
+        let is_good = self.owner_signer() == Some(key) || self.may_call(MemberKey(key.0));
         self.state.has_place(peer)
             || (is_good && !self.is_put_out(peer))
             || !Safeguard::CheckCalls.is_on()

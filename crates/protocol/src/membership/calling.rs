@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 
 use kukuri_domain::{
     EventId, Now, PeerId, TopicKeys, UnixMs, VerifiedEvent,
-    roster::{Call, Log, MemberKey, OwnerSecret, SignerKey},
+    roster::{Call, Log, MemberKey, MemberSecret, OwnerSecret, SignerKey},
 };
 use kukuri_ports::{GroupChange, RecordKey, Records};
 use serde::{Deserialize, Serialize};
@@ -55,8 +55,8 @@ pub(super) struct Calling {
 struct Record {
     /// The calling periods, the newest last.
     periods: Vec<Period>,
-    /// Whether no device has compared logs with this one since it was restored from a backup or
-    /// joined by the owner's file.
+    /// Whether no device has answered this one since it was restored from a backup or joined by the
+    /// owner's file.
     is_unanswered: bool,
     /// The peers of the owner's file, until a device has answered.
     file_peers: Vec<PeerId>,
@@ -118,8 +118,9 @@ impl Membership {
         Some(TopicKeys::of_calls(self.group, &self.owner_signer()?.0))
     }
 
-    /// Whether no device has compared logs with this one since it came from a backup or by the owner's
-    /// file. If the log names no other person, that ends with the calls.
+    /// Whether no device has answered this one since it came from a backup or by the owner's file. An
+    /// answer is a comparison of logs, or a parcel whose writer knows the same devices. If the log names
+    /// no other person, that ends with the calls.
     pub fn is_unanswered(&self, now: UnixMs) -> bool {
         self.calling.record.is_unanswered
             && self.is_in()
@@ -170,15 +171,12 @@ impl Membership {
         let stops = !Safeguard::KeepCalling.is_on()
             && self.is_calling(now)
             && self.others_places().any(|place| place.endpoint == peer);
-        let calling = &mut self.calling;
         if stops {
-            calling.record.periods.clear();
+            self.calling.record.periods.clear();
+            self.ledger.set_record(&CALLS, &self.calling.record);
         }
-        if calling.record.is_unanswered || stops {
-            calling.record.is_unanswered = false;
-            calling.record.file_peers.clear();
-            self.ledger.set_record(&CALLS, &calling.record);
-        }
+        self.record_answer();
+        let calling = &mut self.calling;
         calling.compared_at = Some(now.unix);
         let is_fresh = |at: UnixMs| at.0.abs_diff(now.unix.0) < COMPARISON_STORED_EVERY_MS;
         if !calling.stored_compared_at.is_some_and(is_fresh) {
@@ -186,6 +184,16 @@ impl Membership {
             let mut change = GroupChange::new(self.group);
             change.records.extend([COMPARED.change_to(Some(&now.unix))]);
             self.ledger.push(Effect::TryStore(change));
+        }
+    }
+
+    /// Ends [`is_unanswered`](Self::is_unanswered).
+    pub(super) fn record_answer(&mut self) {
+        let record = &mut self.calling.record;
+        if record.is_unanswered {
+            record.is_unanswered = false;
+            record.file_peers.clear();
+            self.ledger.set_record(&CALLS, record);
         }
     }
 
@@ -272,6 +280,14 @@ impl Membership {
         let owner = self.owner.as_ref().map(OwnerSecret::key);
         let old = period.member.map(|key| SignerKey(key.0));
         owner.or(old).or_else(present)
+    }
+
+    /// The member key by which this device calls in the mailbox, if it calls. The owner key has no
+    /// address there.
+    pub(super) fn mailbox_call_key(&self, now: Now) -> Option<&MemberSecret> {
+        let newest = self.calling.periods(now.unix).next_back();
+        let period = newest.filter(|_| self.is_calling(now))?;
+        self.member_secret(period.member.or_else(|| self.member_key())?)
     }
 
     fn sign_call(&self, signer: SignerKey) -> Option<Call> {

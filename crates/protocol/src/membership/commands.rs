@@ -57,7 +57,15 @@ impl Membership {
                 statements,
                 secrets,
             } => Ok(self.take_mail(statements, secrets, now)),
-            Command::ConfirmByMail(held) => Ok(self.confirm_by_mail(&held, now)),
+            Command::ConfirmByMail {
+                held,
+                has_same_devices,
+            } => {
+                if has_same_devices {
+                    self.record_answer();
+                }
+                Ok(self.confirm_by_mail(&held, now))
+            }
             Command::ReviewInvites(review) => Ok(self.review_invites(review, now)),
             Command::EndKeptInvites => Ok(self.end_kept(now)),
             Command::Rotate if self.is_in() && !self.has_epochs(self.me.device, 0) => {

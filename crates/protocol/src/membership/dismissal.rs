@@ -133,13 +133,9 @@ impl Membership {
         }
         let readers = devices.into_iter().take(MAILBOX_DEVICES_MAX - 1);
         let readers = readers.chain([self.me.device]).collect();
-        // If the history is too long, the oldest statements are left out, which the device most likely has.
-        let newest = known.iter().rev();
-        let events =
-            newest.filter_map(|one| Some(self.events.get(&one.id())?.clone().into_signed()));
-        let mut parcel = SideParcel::new(readers, events);
-        parcel.events.reverse();
-        Some(parcel)
+        let events = known.iter().filter_map(|one| self.events.get(&one.id()));
+        let events = events.map(|event| event.clone().into_signed());
+        Some(SideParcel::with_newest(readers, events))
     }
 
     /// Returns the first statement that ended the access that `member` gave `device`. Returns

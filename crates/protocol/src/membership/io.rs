@@ -23,7 +23,7 @@ use kukuri_domain::{
 };
 use kukuri_ports::{GroupChange, SecretBytes};
 
-use super::{Members, OwnCall, Review};
+use super::{Members, OwnCall, Review, Writer};
 
 /// Identifies a command of the user until its outcome is known.
 pub type CommandToken = u64;
@@ -131,13 +131,18 @@ pub enum Command {
     /// Merge the statements and secrets from parcels. This does not count as a comparison of logs.
     /// Answered by [`Done::Members`].
     TakeMail {
-        /// The statements in the parcels of each device.
-        statements: BTreeMap<DeviceId, Vec<VerifiedEvent>>,
+        /// The statements in the parcels of each writer.
+        statements: BTreeMap<Writer, Vec<VerifiedEvent>>,
         /// Epochs with their secrets.
         secrets: Vec<(EventId, EpochSecret)>,
     },
-    /// Record that each device has stored the statements that its parcels name.
-    ConfirmByMail(BTreeMap<DeviceId, BTreeSet<EventId>>),
+    /// Record what the parcels of other devices prove.
+    ConfirmByMail {
+        /// The statements that each device has stored.
+        held: BTreeMap<DeviceId, BTreeSet<EventId>>,
+        /// Whether one of them knows the same devices as this one, which answers a call.
+        has_same_devices: bool,
+    },
     /// Copy the `Join` with which this device is waiting. Answered by [`Done::Statements`].
     CopyJoin,
     /// Admit the other person of a direct message with a `Join` that came through another topic,

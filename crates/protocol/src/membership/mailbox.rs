@@ -7,9 +7,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{
     AuthorId, DeviceId, EventId, Now, PeerId, SignedEvent, UnixMs, VerifiedEvent,
-    limits::{MAILBOX_STATEMENT_BYTES_MAX, PARCEL_EVENTS_BYTES_MAX},
+    limits::{MAILBOX_DEVICES_MAX, MAILBOX_STATEMENT_BYTES_MAX, PARCEL_EVENTS_BYTES_MAX},
     mailbox::{fingerprint, packed_len},
-    roster::{Act, EpochSecret, Log, MemberKey, State, Statement},
+    roster::{Act, EpochSecret, Log, MemberKey, MemberSecret, State, Statement},
 };
 
 use super::{Done, KEPT_END, MailboxInvites, Membership, Way, crossing::Crossings};
@@ -50,9 +50,23 @@ pub struct Members {
     pub dismissals: Vec<SideParcel>,
     /// The kept invites of this device, and the one by which it waits.
     pub invites: MailboxInvites,
+    /// The member keys whose calls are read.
+    pub callers: BTreeSet<MemberKey>,
+    /// This device's call, with the key at whose address it waits.
+    pub call: Option<(MemberSecret, SideParcel)>,
 }
 
-/// Events for other readers than the topic's members: for a removed person, or only for the user's own devices.
+/// Who has written a parcel.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Writer {
+    /// A device, at its own address.
+    Device(DeviceId),
+    /// Any device that holds this key. The parcel is a call.
+    Caller(MemberKey),
+}
+
+/// Events that are kept apart from a device's other parcels: those for a removed person, those that are only for the
+/// user's own devices, or a call.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct SideParcel {
     /// The devices that can open it. This device is among them, so that it can see what a relay has.
@@ -73,6 +87,16 @@ impl SideParcel {
             readers,
             events: fitting.collect(),
         }
+    }
+
+    /// Keeps the last of these statements that fit. The readers most likely have the earlier ones.
+    pub(super) fn with_newest(
+        readers: BTreeSet<DeviceId>,
+        statements: impl DoubleEndedIterator<Item = SignedEvent>,
+    ) -> Self {
+        let mut parcel = Self::new(readers, statements.rev());
+        parcel.events.reverse();
+        parcel
     }
 
     /// Whether a parcel with this `sealed_for` is a side parcel.
@@ -101,10 +125,18 @@ pub struct PlacedDevice {
 impl Membership {
     pub(super) fn take_mail(
         &mut self,
-        mut statements: BTreeMap<DeviceId, Vec<VerifiedEvent>>,
+        by_writer: BTreeMap<Writer, Vec<VerifiedEvent>>,
         secrets: Vec<(EventId, EpochSecret)>,
         now: Now,
     ) -> Done {
+        let mut statements = BTreeMap::new();
+        let mut calls = BTreeMap::new();
+        for (writer, events) in by_writer {
+            match writer {
+                Writer::Device(device) => statements.insert(device, events),
+                Writer::Caller(key) => calls.insert(key, events),
+            };
+        }
         if (self.log.is_none() || self.entering.maker().is_some()) && !statements.is_empty() {
             // Ignore a refusal. It means that the parcels lack part of the admission, and the
             // device keeps waiting.
@@ -116,6 +148,12 @@ impl Membership {
                 || self.state.places.iter().any(|it| it.device == *writer)
         });
         let crossed_writers = self.hear_writers(statements);
+        // Calls come last, so that a key adds nothing in the read that brings its removal.
+        for (key, events) in calls {
+            if self.may_call(key) {
+                self.hear(None, Way::Stream, events);
+            }
+        }
         for (epoch, secret) in secrets {
             if self.is_in() && !self.secrets.contains_key(&epoch) {
                 self.told_secret(epoch, secret);
@@ -204,7 +242,25 @@ impl Membership {
         };
         let joins = statements.iter().filter(brings_this);
         let joins = joins.filter_map(|one| self.events.get(&admission_of(one).unwrap_or(one.id())));
+        let last_statements = self.last_statements(&statements);
+        // In a larger topic no parcel can be sealed, and nobody would answer.
+        let has_calls = readers.len() <= MAILBOX_DEVICES_MAX;
+        let callers = self.state.members.keys().copied();
+        let call_key = self.mailbox_call_key(now);
+        let call = call_key
+            .filter(|_| has_calls && readers.len() > 1)
+            .map(|key| {
+                let events = last_statements.iter().cloned();
+                (
+                    key.clone(),
+                    SideParcel::with_newest(readers.clone(), events),
+                )
+            });
         Members {
+            callers: callers
+                .filter(|key| has_calls && self.may_call(*key))
+                .collect(),
+            call,
             devices,
             readers,
             leaves: self.list_leaves(&statements),
@@ -215,7 +271,7 @@ impl Membership {
             log,
             takings: self.state.takings.clone(),
             last_takings: last_takings(&statements, &self.state.takings),
-            statements: self.last_statements(&statements),
+            statements: last_statements,
             secret: best.and_then(|epoch| Some((epoch, self.secrets.get(&epoch)?.clone()))),
             is_in: self.is_in(),
             is_unanswered: self.is_unanswered(now.unix),

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use kukuri_domain::{DeviceId, VerifiedEvent};
-use kukuri_protocol::membership::{Command, Done, Me, Members};
+use kukuri_protocol::membership::{Command, Done, Me, Members, Writer};
 
 use crate::world::{World, join, me};
 
@@ -22,9 +22,17 @@ fn apart() -> World {
 }
 
 fn take_mail(world: &mut World, node: usize, parcels: Vec<(usize, Vec<VerifiedEvent>)>) -> Members {
-    let parcels = parcels.into_iter();
+    let of_device = |(writer, log)| (Writer::Device(me(writer).device), log);
+    take_statements(world, node, parcels.into_iter().map(of_device).collect())
+}
+
+fn take_statements(
+    world: &mut World,
+    node: usize,
+    statements: BTreeMap<Writer, Vec<VerifiedEvent>>,
+) -> Members {
     let command = Command::TakeMail {
-        statements: BTreeMap::from_iter(parcels.map(|(writer, log)| (me(writer).device, log))),
+        statements,
         secrets: Vec::new(),
     };
     match world.command(node, command) {
@@ -48,6 +56,28 @@ fn a_removed_device_adds_nothing_in_the_read_that_brings_its_removal() {
         let devices = take_mail(&mut world, READER, parcels).devices;
         assert_eq!(devices.contains_key(&me(REMOVED).device), !is_removed);
         assert_eq!(devices.contains_key(&me(PUPPET).device), !is_removed);
+    }
+}
+
+#[test]
+fn a_call_adds_nothing_in_the_read_that_brings_the_removal_of_its_key() {
+    for is_removed in [false, true] {
+        let mut world = apart();
+        let ticket = world.invite(ADMIN, false);
+        let Ok(Done::MemberKey(key)) = world.command(REMOVED, Command::CopyMemberKey) else {
+            panic!("it has the key");
+        };
+        if is_removed {
+            world.remove(ADMIN, REMOVED);
+        }
+        let statements = BTreeMap::from([
+            (Writer::Device(me(ADMIN).device), world.log(ADMIN)),
+            (Writer::Caller(key.key()), vec![join(PUPPET, &ticket)]),
+        ]);
+        let members = take_statements(&mut world, READER, statements);
+        assert_eq!(members.callers.contains(&key.key()), !is_removed);
+        let has_puppet = members.devices.contains_key(&me(PUPPET).device);
+        assert_eq!(has_puppet, !is_removed);
     }
 }
 

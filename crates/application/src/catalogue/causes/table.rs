@@ -468,8 +468,8 @@ causes! {
     Unanswered = "unanswered",
         en = "no member has answered since this device was restored",
         ja = "このデバイスを復元してから、まだどのメンバーも応答していません",
-        remedy_en = "leave kukuri running: members who are online answer within half an hour. If none does, ask them to update kukuri, or get together again with a new invite",
-        remedy_ja = "kukuri を動かしておいてください。オンラインのメンバーは 30 分以内に応答します。応答がなければ、kukuri を更新してもらうか、新しい招待でつながり直してください";
+        remedy_en = "leave kukuri running: members who are online answer within half an hour, and with a mailbox the others answer when their kukuri next runs. If none does, ask them to update kukuri, or get together again with a new invite",
+        remedy_ja = "kukuri を動かしておいてください。オンラインのメンバーは 30 分以内に応答します。メールボックスがあれば、ほかのメンバーも次に kukuri を起動したときに応答します。応答がなければ、kukuri を更新してもらうか、新しい招待でつながり直してください";
     /// A private topic has other members, and none of them is online.
     MembersOffline = "members_offline",
         en = "everything works, and no other member is online",

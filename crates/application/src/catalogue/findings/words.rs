@@ -22,8 +22,8 @@ pub fn explain_pause(pause: MailboxPause) -> Words {
             "なくしたデバイスに読まれるおそれがあるため"
         ),
         MailboxPause::Restored => words!(
-            "this device is new to the topic or was restored, and must first be online together with a member",
-            "このデバイスは参加または復元のあと、まだメンバーと同時にオンラインになっていないため"
+            "this device is new to the topic or was restored, and no member's kukuri has answered it yet",
+            "このデバイスは参加または復元のあと、まだどのメンバーの kukuri からも応答がないため"
         ),
         MailboxPause::TooManyDevices => words!(
             "the topic has more than {MAILBOX_DEVICES_MAX} devices",

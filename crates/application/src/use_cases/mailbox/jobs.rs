@@ -22,7 +22,10 @@ use kukuri_domain::{
     mailbox::{RelayUrl, SMALL_COPY_KIND, Tweak, find_post_of, is_small_copy},
     topic::GroupId,
 };
-use kukuri_protocol::mailbox::{Job, Mail, Outcome, Snapshot, TopicInput, loaded_times};
+use kukuri_protocol::{
+    mailbox::{Job, Mail, Outcome, Snapshot, TopicInput, loaded_times},
+    membership::Writer,
+};
 
 use super::{mutes, open_parcel, uploads::Uploads, warnings::Warnings};
 use crate::{
@@ -121,7 +124,7 @@ impl Jobs {
     async fn merge(
         &self,
         id: TopicId,
-        statements: BTreeMap<DeviceId, Vec<SignedEvent>>,
+        statements: BTreeMap<Writer, Vec<SignedEvent>>,
         mut writes: BTreeMap<DeviceId, Vec<SignedEvent>>,
     ) -> Result<(), Failure> {
         let members = self
@@ -158,7 +161,9 @@ impl Jobs {
         for (peer, ids) in mail.receipts.into_iter().filter(|(_, ids)| !ids.is_empty()) {
             topic.take_receipts(peer, Vec::from_iter(ids)).await?;
         }
-        topic.confirm_statements(mail.held_statements).await?;
+        topic
+            .confirm_statements(mail.held_statements, mail.has_same_devices)
+            .await?;
         mutes::take(&self.devices, mail.for_own_devices).await?;
         self.engine
             .presence()

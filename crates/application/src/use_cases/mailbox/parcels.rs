@@ -14,19 +14,19 @@ use rand::seq::SliceRandom as _;
 
 use crate::ports::Identity;
 
-/// Encrypts a parcel under a new key, and signs it as `writer`, or as its invite if it is a request. Returns `None` if
-/// encrypting or signing fails.
+/// Encrypts a parcel under a new key, and signs it as `device`, or by its own key if it is a request or a call. Returns
+/// `None` if encrypting or signing fails.
 pub(super) async fn seal_parcel(
-    writer: &dyn Identity,
+    device: &dyn Identity,
     unsealed: &UnsealedParcel,
 ) -> Option<SignedEvent> {
     let warn = |error: &_| tracing::warn!(%error, "a parcel was not sealed");
     let key = ParcelKey::from_bytes(rand::random());
     let mut slots = Vec::new();
     for reader in &unsealed.readers {
-        let sealed = match &unsealed.invite {
-            Some(invite) => invite.seal(&key.to_hex(), *reader, rand::random())?,
-            None => writer
+        let sealed = match &unsealed.writer {
+            Some(writer) => writer.seal(&key.to_hex(), *reader, rand::random())?,
+            None => device
                 .seal(&key.to_hex(), *reader)
                 .await
                 .inspect_err(warn)
@@ -39,17 +39,17 @@ pub(super) async fn seal_parcel(
     let envelope = Envelope::seal(
         &unsealed.contents,
         unsealed
-            .invite
+            .writer
             .as_ref()
-            .map_or(writer.author(), RequestSecret::key),
+            .map_or(device.author(), RequestSecret::key),
         &key,
         rand::random(),
         slots,
     )?;
     let draft = envelope.draft(unsealed.label);
-    match &unsealed.invite {
-        Some(invite) => Some(invite.sign(draft).ok()?.into_signed()),
-        None => writer.sign(draft).await.inspect_err(warn).ok(),
+    match &unsealed.writer {
+        Some(writer) => Some(writer.sign(draft).ok()?.into_signed()),
+        None => device.sign(draft).await.inspect_err(warn).ok(),
     }
 }
 

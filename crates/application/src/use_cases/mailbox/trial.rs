@@ -63,7 +63,7 @@ impl Mailboxes {
                     ..Contents::default()
                 },
                 readers: vec![key.author(); readers],
-                invite: None,
+                writer: None,
             };
             seal_parcel(key.as_ref(), &parcel)
                 .await

@@ -19,7 +19,7 @@ impl Topic {
             return None;
         }
         let used = || self.replicas.iter().filter(|(_, it)| it.role == Role::Use);
-        // A restored device opens no parcel, so its read says nothing about who has joined.
+        // A restored device opens no parcel until a member has answered, so its read says nothing about who has joined.
         let is_read = wanted.may_write() && used().any(|(_, it)| it.read_ended_ms().is_some());
         let is_paused = wanted.pause.is_some() && Safeguard::AdmitAfterReading.is_on();
         let may_admit = !is_paused && used().next().is_some();
