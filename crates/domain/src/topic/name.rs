@@ -125,6 +125,10 @@ impl TopicName {
 
     /// The same name in the form of today, by which others join it.
     pub fn current(&self) -> Self {
+        // Each lookup of a topic asks this of every joined name, and normalising is slow.
+        if !self.0.contains(VARIATION_SELECTORS) && !self.0.contains(WIDE_HASH) {
+            return self.clone();
+        }
         // What consists of dropped signs alone has no other form.
         limited(current_form(&self.0)).unwrap_or_else(|_| self.clone())
     }
@@ -157,9 +161,12 @@ fn earlier_form(text: &str) -> Result<String, TopicNameError> {
     Ok(normalise(text))
 }
 
+/// They choose between the text form and the emoji form of a sign.
+const VARIATION_SELECTORS: [char; 2] = ['\u{FE0E}', '\u{FE0F}'];
+
 /// The earlier form without what nobody sees or means.
 fn current_form(earlier: &str) -> String {
-    let visible = earlier.replace(['\u{FE0E}', '\u{FE0F}'], "");
+    let visible = earlier.replace(VARIATION_SELECTORS, "");
     let visible = visible.trim_start();
     let visible = visible.strip_prefix(WIDE_HASH).unwrap_or(visible);
     let visible = visible.trim_start();
@@ -324,6 +331,16 @@ mod tests {
     }
 
     proptest! {
+        #[test]
+        fn the_shortcut_to_the_current_form_changes_no_name(
+            text in matching("[#＃ aßÅ\u{FE0F}\u{301}]{0,4}\\PC{0,8}"),
+        ) {
+            if let Ok(name) = TopicName::kept(&text) {
+                let long_way = limited(current_form(name.as_str())).unwrap_or_else(|_| name.clone());
+                prop_assert_eq!(name.current(), long_way);
+            }
+        }
+
         #[test]
         fn parser_topic_name_is_idempotent(text in matching("\\PC{0,80}")) {
             if let Ok(name) = text.parse::<TopicName>() {
