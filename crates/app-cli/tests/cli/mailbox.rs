@@ -154,6 +154,12 @@ fn slow_a_topic_whose_mailbox_fails_is_made_and_the_command_says_so() {
     said.check(9, &["the topic is made", "no server was added"]);
     assert!(!said.err.contains("nothing was changed"), "{said:?}");
     assert_eq!(mailbox(&home)["is_on"], false);
+
+    let create = ["topic", "create", "work", "--mailbox"];
+    let settings = ["--set", "network.mode=lan"];
+    let said = says(&home, &[&create[..], &settings].concat());
+    assert!(said.err.contains("the topic is made"), "{said:?}");
+    assert!(!said.err.contains("tries these servers"), "{said:?}");
 }
 
 #[cfg(unix)]

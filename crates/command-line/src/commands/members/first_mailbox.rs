@@ -52,10 +52,15 @@ pub async fn after_creating(
     topic: &TopicView,
 ) -> Result<(), Failure> {
     let suggested = client.suggested_relays().await?;
-    let may_ask = may_ask && !suggested.is_empty();
     let topic = topic.named();
-    let servers = name_file_servers(client, lines::suggestion(&suggested), &suggested).await?;
-    match choose(console, choice, may_ask, &servers).await? {
+    let answer = if suggested.is_empty() {
+        // There is no server to name or to ask about. The node refuses `--mailbox`, and says why.
+        (choice.mailbox || choice.no_mailbox).then_some(choice.mailbox)
+    } else {
+        let servers = name_file_servers(client, lines::suggestion(&suggested), &suggested).await?;
+        choose(console, choice, may_ask, &servers).await?
+    };
+    match answer {
         None => return Ok(()),
         Some(false) => {
             return client
