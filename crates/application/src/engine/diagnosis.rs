@@ -85,6 +85,8 @@ pub fn standing(standing: Standing, epoch: Epoch, put_off_as: Option<Standing>) 
             Some(Standing::Waiting) => Some(Cause::NoLogYet),
             Some(refusal) => self::standing(refusal, epoch, None),
         },
+        // It was never in, as after the restore of a backup that was made during the wait.
+        Standing::Out if epoch == Epoch(0) => Some(Cause::NotInTopic),
         Standing::Out => Some(Cause::Removed),
         Standing::InviteEnded => Some(Cause::InviteEnded),
         Standing::InviteWithdrawn => Some(Cause::InviteWithdrawn),

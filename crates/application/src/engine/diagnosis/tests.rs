@@ -280,6 +280,7 @@ fn what_is_wrong_on_this_machine_comes_first() {
         })
     };
     check(&stands(Standing::Out, 3), Some(Cause::Removed));
+    check(&stands(Standing::Out, 0), Some(Cause::NotInTopic));
     check(&stands(Standing::InviteEnded, 0), Some(Cause::InviteEnded));
     check(
         &stands(Standing::InviteWithdrawn, 0),

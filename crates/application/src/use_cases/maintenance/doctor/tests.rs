@@ -3,7 +3,7 @@
 use std::future::pending;
 
 use async_trait::async_trait;
-use kukuri_domain::{AuthorId, PeerId, TopicRef, UnixMs};
+use kukuri_domain::{AuthorId, Epoch, PeerId, TopicRef, UnixMs};
 use serde_json::{Value, json};
 use tokio::task::JoinSet;
 
@@ -540,6 +540,7 @@ async fn a_private_dht_without_relays_keeps_the_checks_off_the_internet() {
 async fn a_running_node_answers_for_its_port_its_dht_and_its_topics() {
     let removed = |view: &mut ExplainView| {
         view.topic.standing = Some(Standing::Out);
+        view.topic.epoch = Epoch(1);
         view.conclusion = Conclusion::of([Cause::Removed.into()]);
     };
     // With a client, nobody looks for the node.
