@@ -105,6 +105,9 @@ problems! {
             "this browser is not signed in",
             "このブラウザーはサインインしていません",
             remedy = BrowserRemedy::MakeNewCode;
+        AnswerDropped => Request,
+            "this was done already, but its answer was lost; load the page again to see the result",
+            "この操作は完了していますが、応答が失われました。ページを読み込み直すと結果を確認できます";
         TooManyTries => Busy,
             "too many requests came from this address; wait a minute",
             "このアドレスからの要求が多すぎます。1 分ほど待ってください";

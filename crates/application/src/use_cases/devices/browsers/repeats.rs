@@ -16,7 +16,9 @@ use tokio::sync::OnceCell;
 
 use super::Browsers;
 use crate::{
-    Failure, catalogue::problems::NodeProblem, use_cases::devices::browsers::JournalEntry,
+    Failure,
+    catalogue::problems::{BrowserProblem, NodeProblem},
+    use_cases::devices::browsers::JournalEntry,
     views::BrowserId,
 };
 
@@ -82,8 +84,7 @@ impl Answers {
         let answering = async { work.await.map(|answer| first.insert(answer).to_string()) };
         let text = slot.get_or_try_init(|| answering).await?;
         if text == FORGOTTEN {
-            let cause = "it was carried out before, and its answer is no longer kept".to_owned();
-            return Err(NodeProblem::InvalidRequest { cause }.into());
+            return Err(BrowserProblem::AnswerDropped.into());
         }
         self.forget_largest_except(request);
         first.map_or_else(
