@@ -36,9 +36,13 @@ pub(super) struct OwnCall {
 }
 
 impl Calls {
-    pub(super) fn new(group: GroupId, members: &Members) -> Self {
-        let callers = members.callers.iter();
-        let callers = callers.filter_map(|key| Some((key.mailbox_address(group)?, *key)));
+    /// The calls that follow these, for the present `members`. Deriving an address is slow, so known ones are kept.
+    pub(super) fn renew(&self, group: GroupId, members: &Members) -> Self {
+        let known = BTreeMap::from_iter(self.callers.iter().map(|(address, key)| (key, *address)));
+        let callers = members.callers.iter().filter_map(|key| {
+            let known = known.get(key).copied();
+            Some((known.or_else(|| key.mailbox_address(group))?, *key))
+        });
         let own = members.call.as_ref().and_then(|(key, parcel)| {
             Some(OwnCall {
                 secret: key.for_calls(group)?,

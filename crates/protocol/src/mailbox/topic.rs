@@ -530,7 +530,7 @@ impl Topic {
         };
         let addresses = BTreeMap::from_iter(devices.filter_map(address_of));
         let read = BTreeSet::from_iter(self.list_read());
-        let calls = Calls::new(self.group, &wanted.members);
+        let calls = self.calls.renew(self.group, &wanted.members);
         let shared = BTreeSet::from_iter(invites.addresses().chain(calls.addresses()));
         let new = addresses.keys().chain(&shared).copied();
         for address in new.filter(|it| !read.contains(it) && Safeguard::ReadNewAddresses.is_on()) {
