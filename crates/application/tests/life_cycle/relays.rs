@@ -70,6 +70,8 @@ struct Request {
     relay: Relay,
     id: EventId,
     address: Address,
+    /// Empty if it is blank, or that of a trial.
+    contents: Contents,
     is_swallowed: bool,
 }
 
@@ -80,7 +82,7 @@ struct Ledger {
     /// In order, without those of trials.
     sent: Vec<Arc<Sent>>,
     sent_by_id: BTreeMap<EventId, Arc<Sent>>,
-    /// The parcels at other addresses than their writers' own: the requests to join, and those of trials.
+    /// The parcels at other addresses than their writers' own: the requests to join, the calls, and those of trials.
     requests: Vec<Request>,
     groups: BTreeMap<Address, GroupId>,
     /// Whether each statement is a removal, so that each is verified once.
@@ -264,6 +266,18 @@ impl Relays {
         lock(&self.ledger).requests.len()
     }
 
+    /// A device whose request or call holds more than statements and a profile. Its writer may not know who is out.
+    pub fn find_telling_requester(&self) -> Option<Device> {
+        let is_harmless = |event: &SignedEvent| {
+            event.is_statement() || matches!(event.meaning(), Meaning::Profile(_))
+        };
+        let ledger = lock(&self.ledger);
+        let telling = ledger.requests.iter().find(|request| {
+            request.contents.secret.is_some() || !request.contents.events.iter().all(is_harmless)
+        });
+        telling.map(|request| request.by)
+    }
+
     /// The devices whose parcel at the address of an invite a relay can give out, as in [`servable`](Self::servable).
     pub fn list_requesters(
         &self,
@@ -345,7 +359,7 @@ impl Route {
         }
     }
 
-    /// `None` for the key of a trial or of an invite.
+    /// `None` for the key of a trial, of an invite or of a member.
     async fn find_group(&self, address: Address) -> Option<GroupId> {
         if let Some(group) = lock(&self.ledger).groups.get(&address) {
             return Some(*group);
@@ -360,12 +374,16 @@ impl Route {
 
     async fn record_parcel(&self, relay: Relay, event: &SignedEvent) {
         let Some(group) = self.find_group(event.author()).await else {
+            let groups = self.book.groups().await.expect("read");
+            let mut groups = groups.iter();
+            let contents = groups.find_map(|it| open(&self.key, it.group, event).contents);
             let mut ledger = lock(&self.ledger);
             let request = Request {
                 by: self.device,
                 relay,
                 id: event.id(),
                 address: event.author(),
+                contents: contents.unwrap_or_default(),
                 is_swallowed: ledger.moods[relay] == Mood::Swallows,
             };
             ledger.requests.push(request);

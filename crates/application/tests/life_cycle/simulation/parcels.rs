@@ -18,6 +18,12 @@ impl Simulation {
                 "{device} has dialled the relay {relay} without its user's yes"
             );
         }
+        let telling = self.world.relays.find_telling_requester();
+        ensure!(
+            27,
+            telling.is_none(),
+            "{telling:?} has put a post or a secret into a request or a call"
+        );
         let parcels = self.world.relays.sent_since(self.mailboxes.checked);
         self.mailboxes.checked += parcels.len();
         let mut by_writer: BTreeMap<(Device, TopicId), Vec<&Sent>> = BTreeMap::new();
