@@ -167,13 +167,11 @@ pub(crate) const WITHIN: &str = concat!(
     LIMIT ?4"
 );
 
-/// The names of the authors of these posts.
+/// The latest names of these authors. An author has a profile in each of their topics.
 pub(crate) const NAMES: &str = "
     SELECT wanted.value, (
-        SELECT p.name FROM profiles p
-        WHERE p.author = unhex(wanted.value)
-            AND p.at = (SELECT MAX(q.at) FROM profiles q WHERE q.author = p.author)
-        LIMIT 1)
+        SELECT name FROM (
+            SELECT p.name, MAX(p.at) FROM profiles p WHERE p.author = unhex(wanted.value)))
     FROM json_each(?1) wanted";
 
 pub(crate) const ANSWERS: &str = "
@@ -601,4 +599,30 @@ fn counted(found: Vec<Reaction>, reader: AuthorId) -> Vec<ReactionCount> {
     }
     ReactionCount::drop_rare(&mut reactions);
     reactions
+}
+
+#[cfg(test)]
+mod tests {
+    use rusqlite::StatementStatus;
+
+    use super::*;
+    use crate::migrations;
+
+    #[test]
+    fn finding_a_name_reads_each_of_the_authors_profiles_once() {
+        const TOPICS: i32 = 200;
+        let mut conn = Connection::open_in_memory().expect("opens");
+        migrations::migrate(&mut conn).expect("migrated");
+        let author = AuthorId([1; 32]);
+        for n in 0..TOPICS {
+            let insert = "INSERT INTO profiles VALUES (?1, ?2, ?3, ?2, ?4, NULL)";
+            let values = params![author.0, n.to_be_bytes(), n, format!("Aya {n}")];
+            conn.execute(insert, values).expect("inserted");
+        }
+        let names = names_of(&conn, [author].into()).expect("read");
+        assert_eq!(names[&author], "Aya 199");
+        let statement = conn.prepare_cached(NAMES).expect("prepared");
+        let steps = statement.get_status(StatementStatus::VmStep);
+        assert!((TOPICS..20 * TOPICS).contains(&steps), "{steps}");
+    }
 }
