@@ -300,9 +300,10 @@ impl Relays {
 
     /// Whether a device's key opens a parcel that tells it more than its own removal.
     pub fn opens(&self, device: Device, sent: &Sent) -> bool {
-        if sent.is_dismissal() {
-            return false;
-        }
+        !sent.tells_nothing() && self.is_sealed_for(device, sent)
+    }
+
+    pub fn is_sealed_for(&self, device: Device, sent: &Sent) -> bool {
         let key = &self.keys[&device];
         let mut ledger = lock(&self.ledger);
         let known = ledger.openings.entry((key.author(), sent.event.id()));
@@ -311,10 +312,11 @@ impl Relays {
 }
 
 impl Sent {
-    /// Whether it is for a removed person, and has nothing but statements. Invariant 2 checks which ones they get.
-    fn is_dismissal(&self) -> bool {
+    /// Whether it is empty, like the head of a device that waits to be let in, or has nothing but statements for a removed
+    /// person. Invariant 2 checks which ones they get.
+    fn tells_nothing(&self) -> bool {
         let contents = &self.contents;
-        SideParcel::is_marked(&contents.sealed_for)
+        (contents.events.is_empty() || SideParcel::is_marked(&contents.sealed_for))
             && contents.events.iter().all(SignedEvent::is_statement)
             && contents.secret.is_none()
             && contents.takings.is_empty()

@@ -503,12 +503,6 @@ impl Simulation {
                     _ => USUAL_TEXT,
                 };
                 let post = client.post(by_id(topic), text).await?;
-                if self.world.has_wrong_clock(device)
-                    && self.world.now_at(device) > self.world.now()
-                {
-                    self.misdated
-                        .insert(post.event.id(), post.event.order().at());
-                }
                 return Ok(Answer::Event(post.event.id()));
             }
             Command::Resend(topic) => {

@@ -19,6 +19,7 @@ impl Simulation {
         for &device in &devices {
             let disk = self.read_disk(device).await;
             let before = self.disks.remove(&device).unwrap_or_default();
+            self.record_misdated(device, &before, &disk);
             let before = self.follow_resending(device, before, &disk)?;
             self.check_nothing_is_erased_early(device, &before, &disk)?;
             self.check_nothing_lost(device, &before, &disk)?;

@@ -32,6 +32,24 @@ impl Simulation {
         Ok(())
     }
 
+    /// Records the posts that a device has just dated ahead. Its node writes some by itself, as when a topic is recreated.
+    pub(super) fn record_misdated(&mut self, device: Device, before: &Disk, now: &Disk) {
+        if !self.world.has_wrong_clock(device) {
+            return;
+        }
+        let author = self.world.authors.get(device.person).copied();
+        for (topic, posts) in &now.posts {
+            for (id, post) in posts
+                .iter()
+                .filter(|(id, _)| !before.has_post(*topic, **id))
+            {
+                if Some(post.author) == author && post.at > self.world.now() {
+                    self.misdated.insert(*id, post.at);
+                }
+            }
+        }
+    }
+
     /// Each misdated post that a device has withdrawn by itself has a copy. Returns `before` without those posts.
     pub(super) fn follow_resending(
         &mut self,

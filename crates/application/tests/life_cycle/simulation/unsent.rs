@@ -56,10 +56,6 @@ impl Simulation {
             let posts = Vec::from_iter(posts.map(|(id, _)| *id));
             ensure!(51, posts.len() <= 1, "{by} has posted {text:?} twice");
             if let Some(&post) = posts.first().filter(|_| !is_posted) {
-                let at = disk.posts[&self.ids[topic]][&post].at;
-                if self.world.has_wrong_clock(by) && at > self.world.now() {
-                    self.misdated.insert(post, at);
-                }
                 self.unsent[index].is_posted = true;
                 self.record_post(by, topic, post);
                 // The statements that have come since may be newer than the post.

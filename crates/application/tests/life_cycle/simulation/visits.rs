@@ -283,7 +283,7 @@ impl Simulation {
             let heads = parcels.iter().filter(|sent| {
                 sent.label.number == HEAD
                     && sent.by.person != device.person
-                    && relays.opens(device, sent)
+                    && relays.is_sealed_for(device, sent)
             });
             for (topic, reader) in BTreeSet::from_iter(heads.map(|it| (it.topic, it.by.person))) {
                 for own in parcels
