@@ -240,7 +240,10 @@ pub async fn list_left(book: &dyn TopicBook) -> Result<Vec<LeftTopicView>, Store
     let mut left = Vec::new();
     for group in book.groups().await? {
         let id = group.group.local_id();
-        let Some(founded) = founded_name(&group).filter(|_| !joined.contains(&id)) else {
+        if joined.contains(&id) {
+            continue;
+        }
+        let Some(founded) = founded_name(&group) else {
             continue;
         };
         let latest = names.iter().rfind(|(named, _)| *named == id);

@@ -1,6 +1,9 @@
 //! The port `Timeline`. The longer queries are in `posts`, `edits`, `search`, `inbox` and `unread`.
 
-use std::{collections::BTreeSet, ops::RangeInclusive};
+use std::{
+    collections::{BTreeSet, HashMap},
+    ops::RangeInclusive,
+};
 
 use async_trait::async_trait;
 use kukuri_domain::{
@@ -220,6 +223,13 @@ impl Timeline for Database {
             at,
         };
         self.write(told).await.map(drop)
+    }
+
+    async fn names_of(
+        &self,
+        authors: BTreeSet<AuthorId>,
+    ) -> Result<HashMap<AuthorId, String>, StoreError> {
+        self.read(move |conn| posts::names_of(conn, authors)).await
     }
 
     async fn names(&self, limit: u32) -> Result<Vec<(AuthorId, String)>, StoreError> {

@@ -2,7 +2,7 @@
 
 use std::{
     cmp::Reverse,
-    collections::BTreeSet,
+    collections::{BTreeSet, HashMap},
     ops::{Range, RangeInclusive},
 };
 
@@ -196,6 +196,15 @@ pub trait Timeline: Send + Sync {
         profile: Profile,
         at: UnixMs,
     ) -> Result<(), StoreError>;
+
+    /// The name in the latest profile of each of these authors, if it has one.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn names_of(
+        &self,
+        authors: BTreeSet<AuthorId>,
+    ) -> Result<HashMap<AuthorId, String>, StoreError>;
 
     /// Up to `limit` authors' names, most recently published first.
     ///

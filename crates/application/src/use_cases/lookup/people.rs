@@ -41,11 +41,13 @@ impl Stored {
         &self,
         people: &[AuthorId],
     ) -> Result<Vec<AuthorView>, Failure> {
-        let mut views = Vec::new();
-        for person in people {
-            views.push(self.get_author(*person).await?);
-        }
-        Ok(views)
+        let names = self.store.names_of(people.iter().copied().collect());
+        let names = names.await?;
+        let view = |&pubkey| AuthorView {
+            pubkey,
+            name: names.get(&pubkey).cloned(),
+        };
+        Ok(people.iter().map(view).collect())
     }
 }
 

@@ -175,7 +175,9 @@ impl Stored {
         scope: Scope,
     ) -> Result<Source, Failure> {
         let founder = Founders::read(self.book.as_ref(), topic).await?.chosen;
-        self.build_source(topic, name, founder, scope).await
+        let mut source = self.build_source(topic, name, founder, scope).await?;
+        source.earlier = self.list_earlier_topics(topic).await?;
+        Ok(source)
     }
 
     /// The sources of these topics, by the id of the plain or private topic.
@@ -185,15 +187,21 @@ impl Stored {
         scope: Scope,
     ) -> Result<BTreeMap<TopicId, Source>, Failure> {
         let founders = self.list_founders().await?;
+        let continuing = self.list_continuing_topics().await?;
         let mut sources = BTreeMap::new();
         for topic in topics {
             let founder = founders.get(&topic.id).copied();
             let source = self.build_source(topic.id, &topic.name, founder, scope);
-            sources.insert(topic.id, source.await?);
+            let mut source = source.await?;
+            if continuing.contains(&topic.id) {
+                source.earlier = self.list_earlier_topics(topic.id).await?;
+            }
+            sources.insert(topic.id, source);
         }
         Ok(sources)
     }
 
+    /// Builds a source without its earlier topics.
     async fn build_source(
         &self,
         topic: TopicId,
@@ -215,7 +223,7 @@ impl Stored {
             topic,
             circle,
             scope,
-            earlier: self.list_earlier_topics(topic).await?,
+            earlier: Vec::new(),
         })
     }
 

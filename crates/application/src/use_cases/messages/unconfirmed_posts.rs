@@ -69,8 +69,10 @@ impl Running {
         let roster = self.engine.roster(topic).await?.unwrap_or_default();
         let mut others = members::members(&roster).members;
         others.retain(|member| member.author.pubkey != me);
+        let keys = others.iter().map(|member| member.author.pubkey).collect();
+        let mut names = store.names_of(keys).await?;
         for member in &mut others {
-            member.author = self.stored.get_author(member.author.pubkey).await?;
+            member.author.name = names.remove(&member.author.pubkey);
         }
         let mut posts = store.posts_by_id(topic, ids, me).await?;
         posts.retain(|post| post.deleted_at.is_none());

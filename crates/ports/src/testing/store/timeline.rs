@@ -2,7 +2,7 @@
 
 use std::{
     cmp::Reverse,
-    collections::{BTreeMap, BTreeSet},
+    collections::{BTreeMap, BTreeSet, HashMap},
     ops::RangeInclusive,
 };
 
@@ -194,6 +194,16 @@ impl Timeline for MemoryStore {
             if at > recorded.at {
                 *recorded = StoredProfile { profile, at };
             }
+        })
+    }
+
+    async fn names_of(
+        &self,
+        authors: BTreeSet<AuthorId>,
+    ) -> Result<HashMap<AuthorId, String>, StoreError> {
+        self.read_all(|state| {
+            let name_of = |it| Some((it, state.profile(it)?.profile.name()?.to_owned()));
+            authors.iter().copied().filter_map(name_of).collect()
         })
     }
 

@@ -30,9 +30,10 @@ impl Local {
         let mut people: BTreeSet<AuthorId> = names.people().chain(known.clone()).collect();
         people.remove(&stored.profile.author);
         let mut contacts = Vec::new();
-        for person in people {
+        for author in stored.name_authors(&Vec::from_iter(people)).await? {
+            let person = author.pubkey;
             contacts.push(ContactView {
-                author: stored.get_profile(person).await?.author,
+                author,
                 nickname: names.get(Named::Person(person)),
                 is_known: known.contains(&person),
                 has_namesake: false,

@@ -71,7 +71,7 @@ impl Notices<'_> {
     /// Lists the offers whose old and new topic are both joined, and whose author is an owner of both.
     pub(crate) async fn list_offers(&self) -> Result<Vec<Offer>, StoreError> {
         let mut offers = Vec::new();
-        let offering = self.store.topics_with_key(key(OFFER_KEY)).await?;
+        let offering = self.list_offering().await?;
         if offering.is_empty() {
             return Ok(offers);
         }
@@ -131,6 +131,11 @@ impl Notices<'_> {
     pub(crate) async fn has_claims(&self, topic: TopicId) -> Result<bool, StoreError> {
         let offers = self.list_offers().await?;
         Ok(!self.claims_on(topic, &offers).await?.is_empty())
+    }
+
+    /// Lists the topics into which anybody has written an offer.
+    pub(crate) async fn list_offering(&self) -> Result<BTreeSet<TopicId>, StoreError> {
+        self.store.topics_with_key(key(OFFER_KEY)).await
     }
 
     /// Whether anybody has written an offer into a topic. This is a quick check before the slower `list_offers`.

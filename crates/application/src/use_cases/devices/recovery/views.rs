@@ -35,13 +35,26 @@ impl Stored {
         let mut details = BTreeMap::new();
         if !groups.is_empty() {
             let offers = self.notices().list_offers().await?;
+            let offering = self.notices().list_offering().await?;
             for &topic in groups {
                 let replaced = self.find_warning(topic, &offers).await?.map(Box::new);
-                let replaces = self.find_old_topic(topic, &offers).await?.map(Box::new);
+                let mut replaces = None;
+                if offering.contains(&topic) {
+                    replaces = self.find_old_topic(topic, &offers).await?.map(Box::new);
+                }
                 details.insert(topic, MoveDetails { replaced, replaces });
             }
         }
         Ok(details)
+    }
+
+    /// The only topics that can have [earlier ones](Self::list_earlier_topics). It saves a list two reads for each other
+    /// topic.
+    pub(crate) async fn list_continuing_topics(&self) -> Result<BTreeSet<TopicId>, Failure> {
+        let mut topics = self.notices().list_offering().await?;
+        let talks = all_talks(self.store.as_ref()).await?;
+        topics.extend(talks.iter().map(|talk| talk.topic));
+        Ok(topics)
     }
 
     /// Lists the topics whose posts are shown among those of `topic`, newest first.
@@ -197,9 +210,6 @@ impl Stored {
         new: TopicId,
         offers: &[Offer],
     ) -> Result<Option<ReplacesView>, Failure> {
-        if !self.notices().has_offer(new).await? {
-            return Ok(None);
-        }
         let preferences = self.preferences().await?;
         if let Some(moved) = preferences.moves().await?.move_into(new) {
             return Ok(Some(ReplacesView {

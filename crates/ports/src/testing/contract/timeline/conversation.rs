@@ -531,6 +531,8 @@ async fn names_are_told_and_recorded(store: &impl EventStore) {
     );
     let names = store.names(10).await.expect("names");
     assert_eq!(names, [(author(0), "Aya II".to_owned())]);
+    let asked = store.names_of([0, 1, 2].map(author).into()).await;
+    assert_eq!(Vec::from_iter(asked.expect("names")), names);
     let said = tagged(2, 1, &[], "who am I?", 92);
     put(store, OTHER, &[said], Origin::Peer).await;
     let page = store
