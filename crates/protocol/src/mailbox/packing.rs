@@ -138,7 +138,8 @@ pub(super) fn plan(
             // received the other's events, and would otherwise overwrite the head in turn.
             let held = BTreeSet::from_iter(own.values().flat_map(OwnParcel::events));
             receipts.extend(wanted.receipts.iter().filter(|id| !held.contains(id)));
-            receipts.retain(|_| !wanted.has_lost_device());
+            // A former member who waits must not tell its inviters which events it has either.
+            receipts.retain(|_| !wanted.has_lost_device() && !wanted.is_waiting);
             let head = plan_head(own.get(&HEAD), wanted, receipts, now);
             let mut plan = Vec::from_iter(head.into_iter().chain(pack(role, own, wanted, now)));
             // Until these parcels are written, a newcomer waits for them.
