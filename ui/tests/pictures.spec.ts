@@ -217,7 +217,7 @@ const checkInvite = inOrder(invite, async (page) => {
   await page.locator(".pencil-rows:last-child button").nth(1).click();
   await page.locator("#join-invite").fill(text);
   await page.keyboard.press("Enter");
-  await page.locator(".claims-tick input").check();
+  await page.locator(".dialog .safety-words").waitFor();
 });
 const removeMinato = inOrder(homelab, async (page) => {
   await page.locator(".member", { hasText: "みなと" }).click();
