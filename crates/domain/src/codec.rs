@@ -2,7 +2,7 @@
 //!
 //! Must never panic on any input.
 
-use serde::{Serialize, de::DeserializeOwned};
+use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
 /// Why bytes are no frame that we understand.
@@ -31,9 +31,9 @@ pub(crate) fn encode_body<T: Serialize>(prefix: &[u8], body: &T) -> Vec<u8> {
 }
 
 /// Reads the body of a frame that begins with its version. Only the `known` version can be read.
-pub(crate) fn decode_versioned<T: DeserializeOwned>(
+pub(crate) fn decode_versioned<'a, T: Deserialize<'a>>(
     known: u8,
-    bytes: &[u8],
+    bytes: &'a [u8],
 ) -> Result<T, FrameError> {
     match bytes {
         [] => Err(FrameError::Malformed),
@@ -43,6 +43,6 @@ pub(crate) fn decode_versioned<T: DeserializeOwned>(
 }
 
 /// Reads a postcard body that must fill `bytes` to the end.
-pub(crate) fn decode_body<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, FrameError> {
+pub(crate) fn decode_body<'a, T: Deserialize<'a>>(bytes: &'a [u8]) -> Result<T, FrameError> {
     postcard::from_bytes_exact(bytes).map_err(|_| FrameError::Malformed)
 }

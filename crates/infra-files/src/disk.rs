@@ -106,13 +106,17 @@ pub(crate) fn read_piece(path: &Path, file: FileId, index: u32) -> Result<Vec<u8
     if index >= file.pieces() {
         return Err(FileError::Missing);
     }
+    let length = file.piece_len(index);
     let read = || {
         let mut stored = File::open(path)?;
-        let mut piece = vec![0; file.piece_len(index)];
         stored.seek(SeekFrom::Start(file.piece_range(index).start))?;
-        stored.read_exact(&mut piece).map(|()| piece)
+        // Unlike `read_exact`, this does not fill the buffer with zeros first.
+        let mut piece = Vec::with_capacity(length);
+        let read = stored.take(length as u64).read_to_end(&mut piece);
+        read.map(|_| piece)
     };
-    read().map_err(stored_error)
+    let piece = Some(read().map_err(stored_error)?).filter(|piece| piece.len() == length);
+    piece.ok_or(FileError::Missing)
 }
 
 /// Fails unless there is a file with the size of `file`.

@@ -81,7 +81,7 @@ impl FileStore for Folder {
         Ok(Box::new(staged.await?))
     }
 
-    async fn write_piece(&self, key: FileKey, index: u32, bytes: Vec<u8>) -> Result<(), FileError> {
+    async fn write_piece(&self, key: FileKey, index: u32, bytes: Bytes) -> Result<(), FileError> {
         self.run(move |layout, _| parts::write_piece(layout, key, index, &bytes))
             .await
     }

@@ -122,7 +122,7 @@ async fn files_lie_where_the_layout_says_and_only_their_user_reads_them() {
     let file = store.add_bytes(600_000).await;
     let key = FileKey { topic: TOPIC, file };
     store
-        .write_piece(key, 0, file_bytes(PIECE_BYTES).to_vec())
+        .write_piece(key, 0, file_bytes(PIECE_BYTES))
         .await
         .expect("written");
     let preview = store
@@ -295,12 +295,12 @@ async fn nothing_is_written_outside_a_file_or_into_an_erased_profile() {
     };
     for (index, len) in [(0, 10), (1, 9), (u32::MAX, 0)] {
         assert_fails!(
-            store.write_piece(key, index, vec![0; len]).await,
+            store.write_piece(key, index, vec![0; len].into()).await,
             FileError::Other(_)
         );
     }
     store
-        .write_piece(key, 0, file_bytes(9).to_vec())
+        .write_piece(key, 0, file_bytes(9))
         .await
         .expect("written");
     assert_fails!(store.read_part(key, 1).await, FileError::Missing);
@@ -308,7 +308,7 @@ async fn nothing_is_written_outside_a_file_or_into_an_erased_profile() {
 
     fs::remove_dir_all(store.profile.path()).expect("erased");
     assert_fails!(
-        store.write_piece(key, 0, vec![0; 9]).await,
+        store.write_piece(key, 0, vec![0; 9].into()).await,
         FileError::Other(_)
     );
     assert!(!store.profile.path().exists());
@@ -438,7 +438,7 @@ async fn netns_a_full_disk_refuses_every_write_and_heals() {
     });
     for (index, piece) in (0..).zip(bytes.chunks(PIECE_BYTES)) {
         store
-            .write_piece(fetched, index, piece.to_vec())
+            .write_piece(fetched, index, bytes.slice_ref(piece))
             .await
             .expect("room");
     }
@@ -459,7 +459,7 @@ async fn netns_a_full_disk_refuses_every_write_and_heals() {
     let write_all = async || {
         [
             store
-                .write_piece(begun, 1, bytes[PIECE_BYTES..].to_vec())
+                .write_piece(begun, 1, bytes.slice(PIECE_BYTES..))
                 .await,
             store.complete(fetched, &outline).await,
             store.add(FileSource::Bytes(file_bytes(9))).await.map(drop),

@@ -57,28 +57,25 @@ pub(crate) async fn write_frame(
     frame: &[u8],
 ) -> Result<(), StreamError> {
     let mut bytes = Vec::with_capacity(4 + frame.len());
-    bytes.extend_from_slice(&length_prefix(frame)?);
+    bytes.extend_from_slice(&length_prefix(frame.len())?);
     bytes.extend_from_slice(frame);
     stream.write_all(&bytes).await?;
     Ok(())
 }
 
-/// Like [`write_frame`], but hands the frame to QUIC without a copy.
+/// Like [`write_frame`], but hands the two chunks of the frame to QUIC without a copy.
 pub(crate) async fn write_owned_frame(
     stream: &mut SendStream,
-    frame: Vec<u8>,
+    [head, rest]: [Bytes; 2],
 ) -> Result<(), StreamError> {
-    let mut chunks = [
-        Bytes::copy_from_slice(&length_prefix(&frame)?),
-        frame.into(),
-    ];
+    let prefix = length_prefix(head.len() + rest.len())?;
+    let mut chunks = [Bytes::copy_from_slice(&prefix), head, rest];
     let written = stream.write_all_chunks(&mut chunks).await;
     written.map_err(|error| StreamError::Io(error.into()))
 }
 
-fn length_prefix(frame: &[u8]) -> Result<[u8; 4], StreamError> {
-    let length =
-        u32::try_from(frame.len()).map_err(|_| StreamError::TooLarge(frame.len() as u64))?;
+fn length_prefix(length: usize) -> Result<[u8; 4], StreamError> {
+    let length = u32::try_from(length).map_err(|_| StreamError::TooLarge(length as u64))?;
     Ok(length.to_be_bytes())
 }
 
@@ -91,8 +88,14 @@ pub(crate) async fn read_frame(
     if length as usize > bytes_max {
         return Err(StreamError::TooLarge(u64::from(length)));
     }
-    let mut frame = vec![0; length as usize];
-    stream.read_exact(&mut frame).await?;
+    // Unlike `read_exact`, this does not fill the buffer with zeros first.
+    let mut frame = Vec::with_capacity(length as usize);
+    let mut rest = stream.take(length.into());
+    while rest.limit() > 0 {
+        if rest.read_buf(&mut frame).await? == 0 {
+            return Err(StreamError::Ended);
+        }
+    }
     Ok(frame)
 }
 

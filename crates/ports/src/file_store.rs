@@ -44,7 +44,7 @@ pub trait FileStore: Send + Sync {
     ///
     /// # Errors
     /// [`FileError::DiskFull`].
-    async fn write_piece(&self, key: FileKey, index: u32, bytes: Vec<u8>) -> Result<(), FileError>;
+    async fn write_piece(&self, key: FileKey, index: u32, bytes: Bytes) -> Result<(), FileError>;
 
     /// Makes the pieces that were written so far survive a power cut.
     ///

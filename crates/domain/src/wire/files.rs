@@ -3,9 +3,8 @@
 //! One QUIC stream belongs to one topic: opener `Hello`, accepter `Welcome` or `Refuse`, then any number
 //! of requests, which are answered in order. Framing and layout are those of the sync protocol.
 
-use std::fmt;
-
-use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Visitor};
+use bytes::Bytes;
+use serde::{Deserialize, Serialize};
 
 use super::{FrameError, Hello, Welcome, decode_versioned, encode_body, sync::is_agent};
 use crate::{
@@ -22,6 +21,9 @@ pub const FILES_ALPN: &[u8] = b"/kukuri/files/1";
 
 /// Version of the frames.
 pub const FILES_VERSION: u8 = 1;
+
+/// The number that precedes a [`FileFrame::Piece`] on the wire.
+const PIECE_VARIANT: u32 = 8;
 
 /// A frame on a files stream.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -100,10 +102,10 @@ pub enum Holding {
     Some(Vec<u8>),
 }
 
-/// The bytes of a piece. Serde would handle those of a plain `Vec` one by one.
-#[derive(derive_more::Debug, Clone, PartialEq, Eq)]
+/// The bytes of a piece, which no log shows.
+#[derive(derive_more::Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[debug("({} bytes)", self.0.len())]
-pub struct PieceBytes(pub Vec<u8>);
+pub struct PieceBytes(pub Bytes);
 
 impl FileFrame {
     /// Version, body.
@@ -111,15 +113,30 @@ impl FileFrame {
         encode_body(&[FILES_VERSION], self)
     }
 
-    /// Reads one frame (without its length prefix).
+    /// The bytes of [`encode`](Self::encode) in two chunks, so that a piece is not copied.
+    pub fn into_chunks(self) -> [Bytes; 2] {
+        match self {
+            Self::Piece(PieceBytes(piece)) => {
+                let head = encode_body(&[FILES_VERSION], &(PIECE_VARIANT, piece.len()));
+                [head.into(), piece]
+            }
+            other => [other.encode().into(), Bytes::new()],
+        }
+    }
+
+    /// Reads one frame (without its length prefix). A piece keeps the buffer, and is not copied.
     ///
     /// # Errors
     /// [`FrameError`], never `Foreign`.
-    pub fn decode(bytes: &[u8]) -> Result<Self, FrameError> {
+    pub fn decode(bytes: Vec<u8>) -> Result<Self, FrameError> {
+        let bytes = Bytes::from(bytes);
         if bytes.len() > FILES_FRAME_BYTES_MAX {
             return Err(FrameError::TooLarge(bytes.len()));
         }
-        let frame: Self = decode_versioned(FILES_VERSION, bytes)?;
+        let frame = match decode_versioned::<(u32, &[u8])>(FILES_VERSION, &bytes) {
+            Ok((PIECE_VARIANT, piece)) => Self::Piece(PieceBytes(bytes.slice_ref(piece))),
+            _ => decode_versioned(FILES_VERSION, &bytes)?,
+        };
         frame
             .is_within_limits()
             .then_some(frame)
@@ -151,32 +168,6 @@ impl FileFrame {
             Self::Piece(bytes) => (1..=PIECE_BYTES).contains(&bytes.0.len()),
             Self::Refuse(_) | Self::Done => true,
         }
-    }
-}
-
-impl Serialize for PieceBytes {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.serialize_bytes(&self.0)
-    }
-}
-
-impl<'de> Deserialize<'de> for PieceBytes {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        struct BytesVisitor;
-
-        impl Visitor<'_> for BytesVisitor {
-            type Value = PieceBytes;
-
-            fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.write_str("the bytes of a piece")
-            }
-
-            fn visit_bytes<E>(self, bytes: &[u8]) -> Result<PieceBytes, E> {
-                Ok(PieceBytes(bytes.to_vec()))
-            }
-        }
-
-        deserializer.deserialize_bytes(BytesVisitor)
     }
 }
 
@@ -227,7 +218,7 @@ mod tests {
                 format!("0107{id}0201"),
             ),
             (
-                FileFrame::Piece(PieceBytes(vec![1, 2])),
+                FileFrame::Piece(PieceBytes(vec![1, 2].into())),
                 "0108020102".to_owned(),
             ),
             (FileFrame::Keep(vec![file]), format!("010901{id}")),
@@ -237,8 +228,22 @@ mod tests {
             (FileFrame::Dropped(Vec::new()), "010c00".to_owned()),
         ] {
             assert_eq!(hex::encode(frame.encode()), bytes);
-            assert_eq!(FileFrame::decode(&frame.encode()), Ok(frame));
+            assert_eq!(hex::encode(frame.clone().into_chunks().concat()), bytes);
+            assert_eq!(FileFrame::decode(frame.encode()), Ok(frame));
         }
+    }
+
+    #[test]
+    fn a_piece_is_neither_copied_into_its_frame_nor_out_of_it() {
+        let piece = Bytes::from(vec![7; PIECE_BYTES]);
+        let frame = FileFrame::Piece(PieceBytes(piece.clone()));
+        let encoded = frame.encode();
+        let chunks = frame.into_chunks();
+        assert!(chunks.concat() == encoded);
+        assert_eq!(chunks[1].as_ptr(), piece.as_ptr());
+        let place = encoded[chunks[0].len()..].as_ptr();
+        let decoded = FileFrame::decode(encoded);
+        assert!(matches!(decoded, Ok(FileFrame::Piece(it)) if it.0.as_ptr() == place));
     }
 
     #[test]
@@ -263,16 +268,16 @@ mod tests {
                 first: 0,
                 count: 0,
             },
-            FileFrame::Piece(PieceBytes(vec![0; PIECE_BYTES + 1])),
+            FileFrame::Piece(PieceBytes(vec![0; PIECE_BYTES + 1].into())),
         ] {
             assert_eq!(
-                FileFrame::decode(&frame.encode()),
+                FileFrame::decode(frame.encode()),
                 Err(FrameError::Malformed),
                 "{frame:?}"
             );
         }
         let largest = FileFrame::Values(vec![[0; 32]; VALUES_PER_FRAME_MAX as usize]);
-        assert_eq!(FileFrame::decode(&largest.encode()), Ok(largest));
+        assert_eq!(FileFrame::decode(largest.encode()), Ok(largest));
     }
 
     proptest! {
@@ -281,8 +286,8 @@ mod tests {
             kind in 0..14_u8,
             body in prop::collection::vec(any::<u8>(), 0..80),
         ) {
-            if let Ok(frame) = FileFrame::decode(&[&[FILES_VERSION, kind], body.as_slice()].concat()) {
-                prop_assert_eq!(FileFrame::decode(&frame.encode()), Ok(frame));
+            if let Ok(frame) = FileFrame::decode([&[FILES_VERSION, kind], body.as_slice()].concat()) {
+                prop_assert_eq!(FileFrame::decode(frame.encode()), Ok(frame));
             }
         }
     }

@@ -105,7 +105,7 @@ impl FilesClient {
         exchange
             .write(&FileFrame::Hello(hello.clone()).encode())
             .await?;
-        match FileFrame::decode(&exchange.read(SMALL_FRAME_BYTES_MAX).await?)? {
+        match FileFrame::decode(exchange.read(SMALL_FRAME_BYTES_MAX).await?)? {
             FileFrame::Welcome(welcome)
                 if self.handshake.is_proved(keys, peer, &hello, &welcome) =>
             {

@@ -72,7 +72,7 @@ pub(super) fn stream(
 }
 
 async fn read(recv: &mut RecvStream, bytes_max: usize) -> Result<FileFrame, ExchangeError> {
-    Ok(FileFrame::decode(&read_frame(recv, bytes_max).await?)?)
+    Ok(FileFrame::decode(read_frame(recv, bytes_max).await?)?)
 }
 
 struct Sender {
@@ -92,13 +92,10 @@ impl FrameSender for Sender {
         let (Some((send, _)), false) = (&mut self.open, self.is_mid_frame) else {
             return Err(failed(StreamError::Ended));
         };
-        let bytes = frame.encode();
-        // The wait may be long, and a piece need not be in memory twice.
-        drop(frame);
         self.is_mid_frame = true;
         let written = self
             .left
-            .run_until_cancelled(write_owned_frame(send, bytes))
+            .run_until_cancelled(write_owned_frame(send, frame.into_chunks()))
             .await;
         written.ok_or(NetworkError::NotJoined)?.map_err(failed)?;
         self.is_mid_frame = false;

@@ -180,7 +180,7 @@ impl Inner {
     async fn greet(&self, peer: PeerId, exchange: &mut Exchange) -> Result<Outcome, ExchangeError> {
         exchange.charge(EXCHANGE_COST);
         let FileFrame::Hello(hello) =
-            FileFrame::decode(&exchange.read(SMALL_FRAME_BYTES_MAX).await?)?
+            FileFrame::decode(exchange.read(SMALL_FRAME_BYTES_MAX).await?)?
         else {
             return Err(ExchangeError::Broken("it did not say hello"));
         };

@@ -24,7 +24,7 @@ use crate::support::{
 const NONCE: [u8; 32] = [3; 32];
 
 fn piece(n: u8) -> FileFrame {
-    FileFrame::Piece(PieceBytes(vec![n; PIECE_BYTES]))
+    FileFrame::Piece(PieceBytes(vec![n; PIECE_BYTES].into()))
 }
 
 /// Opens a stream, and returns the opener's and the accepter's end.
@@ -74,7 +74,7 @@ async fn greet(connection: &Connection, proof: Proof) -> (FileFrame, SendStream,
     send.write_all(&framed(&hello.encode()))
         .await
         .expect("it is open");
-    let answer = FileFrame::decode(&within(read_frame(&mut recv)).await).expect("a frame");
+    let answer = FileFrame::decode(within(read_frame(&mut recv)).await).expect("a frame");
     (answer, send, recv)
 }
 
@@ -128,7 +128,11 @@ async fn frames_go_both_ways_and_a_drop_ends_the_stream_after_them() {
 async fn an_opener_may_send_only_small_frames() {
     let ((a, _at_a), (b, _at_b), keys) = pair("lobby").await;
     let (mut opened, mut accepted) = open(&b, &a, &keys).await;
-    send(&mut opened, FileFrame::Piece(PieceBytes(vec![0; 5_000]))).await;
+    send(
+        &mut opened,
+        FileFrame::Piece(PieceBytes(vec![0; 5_000].into())),
+    )
+    .await;
     assert_eq!(next(&mut accepted).await, None);
 }
 
@@ -198,8 +202,7 @@ async fn an_accepter_must_prove_the_topic_too_and_its_connection_is_reused() {
             .expect("a connection");
         for prove in [hello_proof, files_proof] {
             let (mut send, mut recv) = connection.accept_bi().await.expect("a stream");
-            let Ok(FileFrame::Hello(hello)) = FileFrame::decode(&read_frame(&mut recv).await)
-            else {
+            let Ok(FileFrame::Hello(hello)) = FileFrame::decode(read_frame(&mut recv).await) else {
                 panic!("it says hello first");
             };
             let opener = (&node.local_peer(), &hello.nonce);

@@ -227,7 +227,7 @@ mod tests {
         let topic = TopicId([1; 32]);
         let file = staged.digest().outline.file();
         staged.commit().await.expect("stored");
-        let part = store.write_piece(FileKey { topic, file }, 0, vec![7; 262_144]);
+        let part = store.write_piece(FileKey { topic, file }, 0, vec![7; 262_144].into());
         part.await.expect("written");
         let preview = store.put_preview(file, PreviewSize::ALL[0], vec![1].into());
         preview.await.expect("written");

@@ -69,7 +69,7 @@ impl Library {
             let rest = piece.split_off(length);
             hasher.update(&piece);
             let whole = mem::replace(&mut piece, rest);
-            self.store.write_piece(key, index, whole).await?;
+            self.store.write_piece(key, index, whole.into()).await?;
         }
         match hasher
             .finish()

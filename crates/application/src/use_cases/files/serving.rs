@@ -290,7 +290,7 @@ impl<'a> Session<'a> {
                 Err(_) => return Ok(BUSY),
             },
         };
-        Ok(FileFrame::Piece(PieceBytes(bytes)))
+        Ok(FileFrame::Piece(PieceBytes(bytes.into())))
     }
 
     /// Answers an author who asks this device to fetch copies of files.

@@ -199,7 +199,7 @@ async fn pieces_in_any_order_become_a_file(store: &impl FileStore) {
     let write = async |index: u32| {
         let piece = pieces[index as usize];
         store
-            .write_piece(key, index, piece.to_vec())
+            .write_piece(key, index, Bytes::copy_from_slice(piece))
             .await
             .expect("written");
         assert!(
@@ -232,7 +232,7 @@ async fn parts_belong_to_their_topic(store: &impl FileStore) {
     });
     let write = async |key| {
         store
-            .write_piece(key, 0, bytes.to_vec())
+            .write_piece(key, 0, bytes.clone())
             .await
             .expect("written")
     };

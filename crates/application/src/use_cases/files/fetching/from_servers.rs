@@ -78,7 +78,8 @@ impl Attempt<'_> {
             let now_ms = self.now_ms();
             self.download = Download::new(self.key.file, have, candidates.clone(), seed, now_ms);
             self.servers.since = Instant::now();
-            self.run(turn).await?;
+            let asked = self.run(turn).await;
+            asked.and(self.finish_writes().await)?;
             // Nothing polls these while a server is asked.
             self.requests.clear();
             were_members_asked = true;
@@ -143,7 +144,9 @@ impl Attempt<'_> {
             };
             for (index, bytes) in part.pieces().zip(pieces) {
                 if !self.download.have().contains(index) {
-                    self.write(index, bytes).await?;
+                    self.reserve().await?;
+                    let store = &files.library.store;
+                    store.write_piece(self.key, index, bytes.into()).await?;
                 }
                 self.download.add_piece(index);
                 files.pieces.add(self.key.topic);
