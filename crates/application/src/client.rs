@@ -253,7 +253,7 @@ impl Client {
             safety_words: Default::default(),
             founded_names: Default::default(),
             joined: Default::default(),
-            shared_titles: Default::default(),
+            namings: Default::default(),
         };
         Local::Stored(Arc::new(stored)).client()
     }

@@ -10,9 +10,9 @@
 mod founded_names;
 pub(crate) mod safety_words;
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
-use kukuri_domain::{AuthorId, PeerId, TopicId, UnixMs};
+use kukuri_domain::{AuthorId, PeerId, UnixMs};
 use serde::{Deserialize, Serialize};
 use tokio::task::JoinSet;
 use tracing::{Instrument as _, error_span};
@@ -48,6 +48,7 @@ use crate::{
             timer::{announce_ends, expired_unconfirmed::UnconfirmedCounter},
         },
         talks::Talks,
+        topics::views::shared_texts::Naming,
     },
     views::ProcessView,
 };
@@ -153,8 +154,8 @@ pub(crate) struct Stored {
     pub(crate) founded_names: FoundedNames,
     /// A cache of the joined topics, in which each request that names a topic looks it up.
     pub(crate) joined: Cached<Vec<JoinedTopic>>,
-    /// A cache of the titles that admins have given their topics. The view of one topic compares its title with them.
-    pub(crate) shared_titles: Cached<Arc<BTreeMap<TopicId, String>>>,
+    /// A cache of what the joined topics are called. The view of one topic compares its title with all of them.
+    pub(crate) namings: Cached<Arc<[Naming]>>,
 }
 
 impl Local {
@@ -318,7 +319,7 @@ impl Running {
                 safety_words: Default::default(),
                 founded_names: Default::default(),
                 joined: Default::default(),
-                shared_titles: Default::default(),
+                namings: Default::default(),
             },
             engine,
             network: ports.network.clone(),

@@ -70,8 +70,15 @@ pub(super) fn notice_value(reported_at: UnixMs) -> String {
 impl Notices<'_> {
     /// Lists the offers whose old and new topic are both joined, and whose author is an owner of both.
     pub(crate) async fn list_offers(&self) -> Result<Vec<Offer>, StoreError> {
+        self.list_offers_in(&self.list_offering().await?).await
+    }
+
+    /// The same, for a caller who has the result of [`list_offering`](Self::list_offering) already.
+    pub(crate) async fn list_offers_in(
+        &self,
+        offering: &BTreeSet<TopicId>,
+    ) -> Result<Vec<Offer>, StoreError> {
         let mut offers = Vec::new();
-        let offering = self.list_offering().await?;
         if offering.is_empty() {
             return Ok(offers);
         }

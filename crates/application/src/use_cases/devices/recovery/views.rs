@@ -34,8 +34,8 @@ impl Stored {
     ) -> Result<BTreeMap<TopicId, MoveDetails>, Failure> {
         let mut details = BTreeMap::new();
         if !groups.is_empty() {
-            let offers = self.notices().list_offers().await?;
             let offering = self.notices().list_offering().await?;
+            let offers = self.notices().list_offers_in(&offering).await?;
             for &topic in groups {
                 let replaced = self.find_warning(topic, &offers).await?.map(Box::new);
                 let mut replaces = None;
@@ -48,8 +48,8 @@ impl Stored {
         Ok(details)
     }
 
-    /// The only topics that can have [earlier ones](Self::list_earlier_topics). It saves a list two reads for each other
-    /// topic.
+    /// Lists the topics that may have [earlier ones](Self::list_earlier_topics): direct messages, and topics with an
+    /// offer. A caller who goes through all topics need not ask about the others.
     pub(crate) async fn list_continuing_topics(&self) -> Result<BTreeSet<TopicId>, Failure> {
         let mut topics = self.notices().list_offering().await?;
         let talks = all_talks(self.store.as_ref()).await?;

@@ -21,6 +21,13 @@ use crate::{
     views::{SharedTextView, topic_parts::SharedTexts},
 };
 
+/// The name of a joined topic and the title that its admins have set, both made [`comparable`].
+pub(crate) struct Naming {
+    topic: TopicId,
+    name: String,
+    title: Option<String>,
+}
+
 impl Stored {
     /// Returns the texts of each of `groups`, which are private topics that are not direct messages.
     pub(super) async fn load_shared_texts(
@@ -39,14 +46,14 @@ impl Stored {
         // An admin could give a topic the title of another of the user's topics, and so get messages that were meant
         // for that one. Collect what all topics are called, to find such namesakes. The view of a single topic needs
         // this too, because front ends show its title.
-        let read = || self.read_shared_titles();
-        let titles = self.shared_titles.get(self.book.as_ref(), read).await?;
+        let read = || self.read_namings();
+        let namings = self.namings.get(self.book.as_ref(), read).await?;
         let mut called = Vec::new();
-        for topic in self.list_joined().await? {
-            let nickname = names.get(Named::Topic(topic.id));
-            let shown = nickname.or_else(|| titles.get(&topic.id).cloned());
-            called.extend(shown.map(|shown| (topic.id, comparable(&shown))));
-            called.push((topic.id, comparable(topic.name.as_str())));
+        for Naming { topic, name, title } in namings.iter() {
+            let nickname = names.get(Named::Topic(*topic));
+            let shown = nickname.map(|it| comparable(&it)).or_else(|| title.clone());
+            called.extend(shown.map(|shown| (*topic, shown)));
+            called.push((*topic, name.clone()));
         }
         // A direct message is shown under the name of its person.
         for talk in all_talks(self.store.as_ref()).await? {
@@ -63,19 +70,23 @@ impl Stored {
         Ok(all)
     }
 
-    /// Reads the title of each joined topic whose admins have set one.
-    async fn read_shared_titles(&self) -> Result<Arc<BTreeMap<TopicId, String>>, Failure> {
-        let mut titles = BTreeMap::new();
+    async fn read_namings(&self) -> Result<Arc<[Naming]>, Failure> {
+        let mut namings = Vec::new();
         let key = EntryKey::new(TITLE_KEY).map_err(Failure::unexpected)?;
         let titled = self.store.topics_with_key(key).await?;
         for topic in self.list_joined().await? {
             let is_group = topic.visibility == Visibility::Private && !is_talk_name(&topic.name);
+            let mut title = None;
             if is_group && titled.contains(&topic.id) {
-                let title = self.find_shared_texts(topic.id, &[TITLE_KEY]).await?.title;
-                titles.extend(title.map(|title| (topic.id, title.text)));
+                title = self.find_shared_texts(topic.id, &[TITLE_KEY]).await?.title;
             }
+            namings.push(Naming {
+                topic: topic.id,
+                name: comparable(topic.name.as_str()),
+                title: title.map(|title| comparable(&title.text)),
+            });
         }
-        Ok(Arc::new(titles))
+        Ok(namings.into())
     }
 
     /// Reads only the texts whose keys are `wanted`.
