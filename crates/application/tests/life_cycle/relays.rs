@@ -27,7 +27,7 @@ use kukuri_application::{
 use kukuri_domain::{
     AuthorId, DeviceId, EventId, SignedEvent, TopicId, UnixMs,
     event::Meaning,
-    mailbox::{Address, Contents, ParcelLabel, RelayUrl, Tweak},
+    mailbox::{Address, Contents, HEAD, ParcelLabel, RelayUrl, Tweak},
     roster::{Act, InviteKey, Statement},
     topic::GroupId,
 };
@@ -312,11 +312,12 @@ impl Relays {
 }
 
 impl Sent {
-    /// Whether it is empty, like the head of a device that waits to be let in, or has nothing but statements for a removed
-    /// person. Invariant 2 checks which ones they get.
+    /// Whether it is an empty head, like that of a device that waits to be let in, or has nothing but statements for a
+    /// removed person. Invariant 2 checks which ones they get.
     fn tells_nothing(&self) -> bool {
         let contents = &self.contents;
-        (contents.events.is_empty() || SideParcel::is_marked(&contents.sealed_for))
+        let is_bare_head = self.label.number == HEAD && contents.events.is_empty();
+        (is_bare_head || SideParcel::is_marked(&contents.sealed_for))
             && contents.events.iter().all(SignedEvent::is_statement)
             && contents.secret.is_none()
             && contents.takings.is_empty()

@@ -36,7 +36,7 @@ pub(super) struct OwnCall {
 }
 
 impl Calls {
-    /// The calls that follow these, for the present `members`. Deriving an address is slow, so known ones are kept.
+    /// Builds the calls anew for the present `members`. It reuses the known addresses, because deriving one is slow.
     pub(super) fn renew(&self, group: GroupId, members: &Members) -> Self {
         let known = BTreeMap::from_iter(self.callers.iter().map(|(address, key)| (key, *address)));
         let callers = members.callers.iter().filter_map(|key| {

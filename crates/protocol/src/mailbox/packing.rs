@@ -295,3 +295,36 @@ fn plan_side_parcels(
         });
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use kukuri_domain::DeviceId;
+
+    use super::*;
+    use crate::mailbox::Snapshot;
+
+    #[test]
+    fn a_device_that_waits_gives_its_inviter_no_receipts() {
+        let now = UnixMs(1_800_000_000_000);
+        let (fetched, stored) = (EventId([1; 32]), EventId([2; 32]));
+        let plan_loads = |inviters: Option<BTreeSet<DeviceId>>| {
+            let snapshot = Snapshot {
+                receipts: vec![stored],
+                inviters,
+                ..Snapshot::default()
+            };
+            let wanted = Wanted::new(snapshot, now);
+            let due = plan(
+                Role::Use,
+                &OwnParcels::new(),
+                Some(&wanted),
+                vec![fetched],
+                now,
+            );
+            Vec::from_iter(due.into_iter().map(|due| due.load))
+        };
+        assert_eq!(plan_loads(None), [Load::Head(vec![fetched, stored])]);
+        let inviters = BTreeSet::from([DeviceId([3; 32])]);
+        assert_eq!(plan_loads(Some(inviters)), [Load::Head(Vec::new())]);
+    }
+}
