@@ -379,7 +379,7 @@ fn talk(remedy: &TalkRemedy) -> Spelling {
 fn mailbox(remedy: &MailboxRemedy) -> Spelling {
     use MailboxRemedy::*;
     match remedy {
-        ChooseOtherRelay => run("topic mailbox TOPIC URL"),
+        ChooseOtherRelay | NameRelay => run("topic mailbox TOPIC URL"),
         DropRelayFirst => run("topic mailbox TOPIC --drop URL"),
         SwitchMailboxOn { topic } => Run(format!("topic mailbox {} --on", argument(topic))),
         ShowMailbox { topic } => Run(format!("topic mailbox {}", argument(topic))),

@@ -14,7 +14,7 @@ worded! {
         /// The device is a member.
         In => "you are a member", "メンバーです";
         /// The device was removed, or the invite by which it joined was revoked.
-        Out => "this device is not in it any more", "このデバイスはもう参加していません";
+        Out => "this device is not in it", "このデバイスは参加していません";
         /// The user has left the topic.
         Left => "you have left", "退出しました";
         /// The invite has expired.

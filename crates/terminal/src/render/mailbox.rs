@@ -133,8 +133,8 @@ pub fn suggestion(suggested: &[RelayUrl]) -> String {
 /// What `topic create` says if no server has passed the trial.
 pub fn stays_off(topic: &TopicName) -> String {
     say!(
-        "the topic is made, but its mailbox is off. To try again: kukuri topic mailbox {topic} --on",
-        "トピックは作成しましたが、メールボックスはオフのままです。もう一度試すには: kukuri topic mailbox {topic} --on",
+        "the topic is made, but its mailbox is off. To switch it on later: kukuri topic mailbox {topic} --on",
+        "トピックは作成しましたが、メールボックスはオフのままです。あとでオンにするには: kukuri topic mailbox {topic} --on",
         topic = argument(topic)
     )
 }

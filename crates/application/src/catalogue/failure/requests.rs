@@ -56,7 +56,7 @@ impl Failure {
     pub fn of_standing(standing: Standing) -> Option<Self> {
         Some(Self::from(match standing {
             Standing::Waiting | Standing::In | Standing::Left => return None,
-            Standing::Out => MemberProblem::NoLongerAMember,
+            Standing::Out => MemberProblem::NotAMember,
             Standing::InviteEnded => MemberProblem::InviteEnded,
             Standing::InviteWithdrawn => MemberProblem::InviteRevoked,
             Standing::InviteUsed => MemberProblem::InviteUsed,

@@ -31,7 +31,7 @@ problems! {
         NoRelaySuggested => NotFound,
             "the setting `mailbox.suggested` names no server that this node can add",
             "設定 `mailbox.suggested` に、追加できるサーバーがありません",
-            remedy = MailboxRemedy::ChooseOtherRelay;
+            remedy = MailboxRemedy::NameRelay;
         TooManyRelays { in_topic: usize, in_all: usize } => Refused,
             "a topic can use {in_topic} mailbox servers, and all topics together {in_all}",
             "メールボックスのサーバーは、1 つのトピックで {in_topic} 台、全トピックで合わせて {in_all} 台までです",
@@ -66,6 +66,9 @@ remedies! {
         ChooseOtherRelay =>
             "check the address and the connection, or name another server",
             "アドレスと接続を確かめるか、別のサーバーを指定してください";
+        NameRelay =>
+            "name a server yourself; in the network mode `lan`, kukuri suggests none",
+            "サーバーを自分で指定してください。ネットワークのモードが `lan` のとき、候補はありません";
         DropRelayFirst =>
             "remove a server from a mailbox first",
             "先に、メールボックスからサーバーを 1 台外してください";

@@ -169,7 +169,9 @@ mod tests {
         for request in ["first", "second", "second"] {
             assert_eq!(ask(request, large.clone()).await.as_ref(), Some(&large));
         }
-        assert_eq!(ask("first", json!("twice")).await, None);
+        let dropped = answers.once("first", async { Ok(json!("twice")) }).await;
+        let said = dropped.expect_err("its answer is gone").in_one_line();
+        assert!(said.contains("this was done already"), "{said}");
         let small = ask("small", json!("twice")).await;
         assert_eq!(small, Some(json!({"revision": 1})));
     }

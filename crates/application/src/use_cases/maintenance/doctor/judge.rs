@@ -281,7 +281,7 @@ mod tests {
             "you are a member of 2 topics",
             None,
         );
-        let removed = "#team: this device is not in it any more";
+        let removed = "#team: this device is not in it";
         check(
             &[(&family, In, 3), (&team, Out, 1)],
             removed,

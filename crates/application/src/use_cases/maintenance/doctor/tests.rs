@@ -552,10 +552,7 @@ async fn a_running_node_answers_for_its_port_its_dht_and_its_topics() {
         (CheckName::Port, "the node listens on UDP port 4001"),
         (CheckName::Dht, "99 nodes in the table of the running node"),
         (CheckName::Relay, "none answers"),
-        (
-            CheckName::PrivateTopics,
-            "#lobby: this device is not in it any more",
-        ),
+        (CheckName::PrivateTopics, "#lobby: this device is not in it"),
         (
             CheckName::Members,
             "#lobby: you or this device were removed from a private topic",
