@@ -128,7 +128,7 @@ test("@long a founder pins, names a moderator, and ends that role", async ({ pag
   await expect(button(page, "1 newcomer waits")).toBeVisible();
   await page.keyboard.press("Control+j");
   await expect(page.locator(".inbox-item")).toContainText("1 newcomer waits");
-  await page.keyboard.press("Control+j");
+  await page.locator(".panel").getByRole("button", { name: "Close" }).click();
   await label(ben, nina, "welcome");
   await expect(post(page, "May I come in?")).toBeVisible();
 
