@@ -31,10 +31,11 @@ function watchRequests(page: Page): string[] {
   return methods;
 }
 
-/** Waits until the page has only confirmed the node's heartbeats, for two of them. */
+/** Waits until the page has only confirmed the node's heartbeats, for two of them, and said that its user is there. */
 async function awaitRest(methods: string[]): Promise<void> {
   const from = methods.length;
-  const latest = () => methods.slice(from).slice(-2);
+  const isCounted = (method: string, index: number) => index >= from && method !== "active";
+  const latest = () => methods.filter(isCounted).slice(-2);
   await expect.poll(latest, OFTEN).toEqual(["confirm_events", "confirm_events"]);
 }
 
