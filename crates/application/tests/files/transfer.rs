@@ -234,30 +234,6 @@ async fn a_stopped_fetch_stays_stopped_and_resumes_on_demand() {
     );
 }
 
-#[tokio::test(start_paused = true)]
-async fn a_stop_keeps_the_pieces_that_wait_for_a_slow_disk() {
-    let world = World::default();
-    let (_author, fetcher, file) = half_way(&world).await;
-    fetcher.files().set_write_time(SECOND);
-    sleep(5 * SECOND / 2).await;
-    let count_written = || fetcher.files().pieces_moved().1;
-    let before = count_written();
-    fetcher
-        .client
-        .stop_file(lobby(), file)
-        .await
-        .expect("stopped");
-    sleep(60 * SECOND).await;
-    assert!(count_written() > before + 1, "several pieces were queued");
-    fetcher.files().set_write_time(Duration::ZERO);
-    fetcher.fetch(lobby(), file).await;
-    assert_eq!(
-        count_written(),
-        file.pieces() as usize,
-        "no piece came twice"
-    );
-}
-
 #[rstest]
 #[case::sound(false, 48)]
 #[case::damaged_meanwhile(true, 80)]

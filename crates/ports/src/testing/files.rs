@@ -4,7 +4,6 @@ use std::{
     collections::{BTreeMap, HashMap},
     path::{Path, PathBuf},
     sync::{Arc, Mutex},
-    time::Duration,
 };
 
 use async_trait::async_trait;
@@ -36,7 +35,6 @@ struct State {
     /// The size of the disk.
     room: Option<u64>,
     is_read_only: bool,
-    write_time: Duration,
     pieces_read: usize,
     pieces_written: usize,
 }
@@ -91,11 +89,6 @@ impl MemoryFiles {
     /// Makes every write fail, or succeed again.
     pub fn set_read_only(&self, is_read_only: bool) {
         lock(&self.0).is_read_only = is_read_only;
-    }
-
-    /// Sets how long the write of a piece takes. As on a real disk, it happens even if nobody waits for it.
-    pub fn set_write_time(&self, time: Duration) {
-        lock(&self.0).write_time = time;
     }
 
     /// A copy of all that is stored.
@@ -197,20 +190,14 @@ impl FileStore for MemoryFiles {
     }
 
     async fn write_piece(&self, key: FileKey, index: u32, bytes: Bytes) -> Result<(), FileError> {
-        let time = {
-            let mut state = lock(&self.0);
-            state.fit(bytes.len())?;
-            state.pieces_written += 1;
-            state
-                .parts
-                .entry(key)
-                .or_default()
-                .insert(index, bytes.into());
-            state.write_time
-        };
-        if !time.is_zero() {
-            tokio::time::sleep(time).await;
-        }
+        let mut state = lock(&self.0);
+        state.fit(bytes.len())?;
+        state.pieces_written += 1;
+        state
+            .parts
+            .entry(key)
+            .or_default()
+            .insert(index, bytes.into());
         Ok(())
     }
 

@@ -2,12 +2,11 @@
 //!
 //! A [`Download`] decides which request goes to which member. This file sends those requests, checks each piece that
 //! arrives against the *outline* (the hashes of the file's pieces, which are checked against the file's own hash), and
-//! hands it to `storing`. Must never write a byte that was not checked.
+//! stores it. Must never write a byte that was not checked, nor record a piece as stored before it is on the disk.
 //!
 //! `from_servers` decides when an attempt asks a file server instead.
 
 mod from_servers;
-mod storing;
 
 use std::{collections::HashMap, sync::Arc, time::Duration};
 
@@ -20,7 +19,6 @@ use kukuri_domain::{
     wire::{FileFrame, FileRefusal, Holding},
 };
 use tokio::{
-    sync::Mutex,
     task::JoinSet,
     time::{Instant, MissedTickBehavior, interval_at},
 };
@@ -41,10 +39,16 @@ use crate::{
     views::{Availability, FileState},
 };
 use from_servers::ServerSearch;
-use storing::Written;
 
 /// The interval at which an attempt checks its timeouts and reports its progress.
 const TICK: Duration = Duration::from_millis(250);
+
+/// The longest time that written pieces wait for a *checkpoint*, which syncs them to the disk and records them.
+///
+/// A checkpoint also begins after `CHECKPOINT_BYTES`, so that the disk works while the network does. The download never
+/// waits for one.
+const CHECKPOINT_PERIOD: Duration = Duration::from_secs(2);
+const CHECKPOINT_BYTES: u64 = 8 << 20;
 
 /// The lowest limit that a member can configure for the size of files that go over a relay.
 const RELAY_LIMIT_LEAST: u64 = 1 << 20;
@@ -176,8 +180,6 @@ impl Files {
             outline: Outline::verify(key.file, Vec::new()),
             requests: FuturesUnordered::new(),
             generations: HashMap::new(),
-            writes: JoinSet::new(),
-            writing: Arc::default(),
             checkpoint: JoinSet::new(),
             saved: (record.pieces.bytes(), Instant::now()),
             reservation: None,
@@ -313,10 +315,6 @@ struct Attempt<'a> {
     requests: FuturesUnordered<BoxFuture<'a, (PeerId, u32, Request, Reply)>>,
     /// How often each member has reconnected. Replies to requests of an earlier generation are ignored.
     generations: HashMap<PeerId, u32>,
-    /// The checked pieces that wait for the disk.
-    writes: JoinSet<Written>,
-    /// Lets them write in turn, because the system would make their threads wait for each other anyway.
-    writing: Arc<Mutex<()>>,
     /// The running checkpoint, if any, which returns the bytes that it has saved.
     ///
     /// It is a task because a plain future would not be polled while the attempt reads the database, and could then
@@ -361,7 +359,6 @@ impl Attempt<'_> {
                         break;
                     }
                 }
-                Some(ended) = self.writes.join_next() => self.take_write(ended)?,
                 Some((peer, generation, request, reply)) = self.requests.next() => {
                     if generation == self.generation(peer) {
                         self.take(peer, request, reply).await?;
@@ -404,11 +401,17 @@ impl Attempt<'_> {
                 Input::Outline(peer)
             }
             (Reply::Piece(index, bytes), Some(outline)) if outline.is_piece(index, &bytes) => {
-                if self.download.have().contains(index) {
-                    self.record_piece(peer, index);
-                } else {
-                    self.queue_write(peer, index, bytes).await?;
+                if !self.download.have().contains(index) {
+                    self.write(index, bytes).await?;
                 }
+                self.handle(Input::Piece { peer, index });
+                self.files.pieces.add(self.key.topic);
+                self.is_relayed = false;
+                let pieces = self.download.have().clone();
+                let providers = self.download.providers(self.now_ms());
+                self.files
+                    .queue
+                    .progress(&self.key, (outline, pieces), providers);
                 return Ok(());
             }
             (Reply::Piece(..) | Reply::Lie, _) => {
@@ -428,6 +431,56 @@ impl Attempt<'_> {
         };
         self.handle(input);
         Ok(())
+    }
+
+    async fn write(&mut self, index: u32, bytes: Bytes) -> Result<(), Failure> {
+        let library = &self.files.library;
+        if self.reservation.is_none() {
+            self.reservation = Some(library.reserve(self.need).await?);
+        }
+        Ok(library.store.write_piece(self.key, index, bytes).await?)
+    }
+
+    /// Takes the result of the last checkpoint, and begins the next one when that is due.
+    fn keep_up(&mut self) -> Result<(), Failure> {
+        if let Some(saved) = self.checkpoint.try_join_next() {
+            self.saved = (saved.map_err(Failure::unexpected)??, Instant::now());
+        }
+        let have = self.download.have();
+        let unsaved = have.bytes() - self.saved.0;
+        let is_due = unsaved >= CHECKPOINT_BYTES
+            || unsaved > 0 && self.saved.1.elapsed() >= CHECKPOINT_PERIOD;
+        if is_due && self.checkpoint.is_empty() && !have.is_full() {
+            let library = self.files.library.clone();
+            let key = self.key;
+            let pieces = have.clone();
+            self.checkpoint.spawn(async move {
+                let bytes = pieces.bytes();
+                library.checkpoint(key, pieces).await?;
+                library.disk_reserve.check(key.file.size() - bytes).await?;
+                Ok(bytes)
+            });
+        }
+        Ok(())
+    }
+
+    /// Saves the pieces of an attempt that has ended early.
+    async fn save(&mut self) -> Result<(), Failure> {
+        if let Some(Ok(Err(failure))) = self.checkpoint.join_next().await
+            && failure.code != Code::DiskFull
+        {
+            return Err(failure);
+        }
+        // Without a reservation, this attempt has written no piece.
+        match self.reservation {
+            Some(_) => {
+                self.files
+                    .library
+                    .checkpoint(self.key, self.download.have().clone())
+                    .await
+            }
+            None => Ok(()),
+        }
     }
 
     fn generation(&self, peer: PeerId) -> u32 {

@@ -78,8 +78,7 @@ impl Attempt<'_> {
             let now_ms = self.now_ms();
             self.download = Download::new(self.key.file, have, candidates.clone(), seed, now_ms);
             self.servers.since = Instant::now();
-            let asked = self.run(turn).await;
-            asked.and(self.finish_writes().await)?;
+            self.run(turn).await?;
             // Nothing polls these while a server is asked.
             self.requests.clear();
             were_members_asked = true;
@@ -144,9 +143,7 @@ impl Attempt<'_> {
             };
             for (index, bytes) in part.pieces().zip(pieces) {
                 if !self.download.have().contains(index) {
-                    self.reserve().await?;
-                    let store = &files.library.store;
-                    store.write_piece(self.key, index, bytes.into()).await?;
+                    self.write(index, bytes.into()).await?;
                 }
                 self.download.add_piece(index);
                 files.pieces.add(self.key.topic);
