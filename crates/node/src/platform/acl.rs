@@ -97,7 +97,7 @@ pub(crate) fn close_folder(folder: &Path, with_content: bool) -> io::Result<()> 
                 what,
                 none,
                 none,
-                list,
+                list.cast(),
                 null(),
             )
         })?;
