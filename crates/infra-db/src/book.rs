@@ -42,14 +42,22 @@ impl TopicBook for Database {
     }
 
     async fn list_joined(&self) -> Result<Vec<JoinedTopic>, StoreError> {
+        let revision = self.revision();
+        if let Some((stamp, joined)) = &*self.joined.lock()
+            && Some(*stamp) == revision
+        {
+            return Ok(joined.clone());
+        }
         let topics = topic::Entity::find()
             .order_by_asc(topic::Column::Name)
             .order_by_asc(topic::Column::Id);
-        self.read(move |conn| {
+        let reading = self.read(move |conn| {
             let topics = entities::all(conn, &topics)?.into_iter();
             topics.map(convert::joined_topic).collect()
-        })
-        .await
+        });
+        let joined: Vec<JoinedTopic> = reading.await?;
+        *self.joined.lock() = revision.map(|revision| (revision, joined.clone()));
+        Ok(joined)
     }
 
     async fn joined_topic(&self, topic: TopicId) -> Result<Option<JoinedTopic>, StoreError> {

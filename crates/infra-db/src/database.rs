@@ -10,7 +10,7 @@ use std::{
 
 use kukuri_domain::{AuthorId, TopicId, UnixMs};
 use kukuri_ports::{
-    Clock, StoreError,
+    Clock, JoinedTopic, StoreError,
     meters::{TimeMeter, Times},
 };
 use parking_lot::Mutex;
@@ -68,6 +68,8 @@ pub struct Database {
     /// The revision of the topic book, which the writer increments. `None` for a read-only
     /// database.
     pub(crate) revision: Option<Arc<AtomicU64>>,
+    /// The joined topics at one revision. Most requests need them, and some several times.
+    pub(crate) joined: Mutex<Option<(u64, Vec<JoinedTopic>)>>,
     readers: Readers,
     commits: Arc<TimeMeter>,
     write_access: Mutex<WriteAccess>,
@@ -156,6 +158,7 @@ impl Database {
             topic_bytes_max: shown(ceiling),
             exempts_private: options.exempts_private,
             revision: Some(revision),
+            joined: Mutex::default(),
             readers: Readers::new(path, true, &[]),
             commits,
             write_access: Mutex::new(WriteAccess::Open(intake)),
@@ -186,6 +189,7 @@ impl Database {
             exempts_private: options.exempts_private,
             clock,
             revision: None,
+            joined: Mutex::default(),
             readers,
             commits: Arc::default(),
             write_access: Mutex::new(WriteAccess::ReadOnly),
