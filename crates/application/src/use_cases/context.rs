@@ -12,7 +12,7 @@ pub(crate) mod safety_words;
 
 use std::sync::Arc;
 
-use kukuri_domain::{AuthorId, PeerId, UnixMs};
+use kukuri_domain::{AuthorId, PeerId, TopicId, UnixMs};
 use serde::{Deserialize, Serialize};
 use tokio::task::JoinSet;
 use tracing::{Instrument as _, error_span};
@@ -48,7 +48,6 @@ use crate::{
             timer::{announce_ends, expired_unconfirmed::UnconfirmedCounter},
         },
         talks::Talks,
-        topics::views::shared_texts::Naming,
     },
     views::ProcessView,
 };
@@ -156,6 +155,13 @@ pub(crate) struct Stored {
     pub(crate) joined: Cached<Vec<JoinedTopic>>,
     /// A cache of what the joined topics are called. The view of one topic compares its title with all of them.
     pub(crate) namings: Cached<Arc<[Naming]>>,
+}
+
+/// The name of a joined topic and the title that its admins have set, both normalised for comparison.
+pub(crate) struct Naming {
+    pub(crate) topic: TopicId,
+    pub(crate) name: String,
+    pub(crate) title: Option<String>,
 }
 
 impl Local {

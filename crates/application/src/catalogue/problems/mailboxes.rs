@@ -67,7 +67,7 @@ remedies! {
             "check the address and the connection, or name another server",
             "アドレスと接続を確かめるか、別のサーバーを指定してください";
         NameRelay =>
-            "name a server yourself; in the network mode `lan`, kukuri suggests none",
+            "name a server yourself; none is suggested in the network mode `lan`",
             "サーバーを自分で指定してください。ネットワークのモードが `lan` のとき、候補はありません";
         DropRelayFirst =>
             "remove a server from a mailbox first",

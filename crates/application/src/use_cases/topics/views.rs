@@ -8,7 +8,7 @@
 //! Must never call a use case such as `posts` or `membership`, because they call this module.
 
 mod joining;
-pub(crate) mod shared_texts;
+mod shared_texts;
 mod titles;
 
 use kukuri_domain::{TopicRef, topic::Visibility};

@@ -16,17 +16,10 @@ use crate::{
     engine::{members, talks::all_talks, topic_names::is_talk_name},
     use_cases::{
         account::preferences::{Named, Names},
-        context::Stored,
+        context::{Naming, Stored},
     },
     views::{SharedTextView, topic_parts::SharedTexts},
 };
-
-/// The name of a joined topic and the title that its admins have set, both made [`comparable`].
-pub(crate) struct Naming {
-    topic: TopicId,
-    name: String,
-    title: Option<String>,
-}
 
 impl Stored {
     /// Returns the texts of each of `groups`, which are private topics that are not direct messages.
