@@ -622,6 +622,8 @@ pub const GROUPS: &[Group] = &[
             IPTABLES,
             NETNS,
             FAKETIME,
+            CADDY,
+            NGINX,
             OPENSSL,
             VENV,
             NOSTR_RELAYS,
