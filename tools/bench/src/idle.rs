@@ -1,22 +1,17 @@
-//! What an idle node costs: one topic, two peers, mDNS and DHT on.
+//! What the program `kukuri` costs while it idles in one topic, with two peers, mDNS and the DHT.
 
 use std::{net::Ipv4Addr, time::Duration};
 
-use anyhow::Context as _;
 use kukuri_harness::{
     netns::Namespace,
     node::fresh_topic,
-    script::{NodeArgs, Request},
+    program::Kukuri,
     stats::{Check, Report},
     usage::{cpu_percent, memory_mb},
 };
-use serde_json::Value;
 use tokio::time::sleep;
 
-use crate::{
-    LIMIT,
-    lan::{dht_in, node_in},
-};
+use crate::{LIMIT, lan::dht_in};
 
 /// How long the node may settle before it is measured.
 const SETTLE: Duration = Duration::from_secs(60);
@@ -43,21 +38,22 @@ async fn one(report: &mut Report, period: Duration) -> anyhow::Result<()> {
     let namespace = Namespace::new("idle")?;
     namespace.add_lan_of_one(host)?;
     let _dht = dht_in(&namespace, host).await?;
-    let topic = fresh_topic().as_str().to_owned();
-    let args = NodeArgs {
-        dht: vec![format!("{host}:6881")],
-        mdns: true,
-        ..NodeArgs::in_topic(&topic)
-    };
+    let topic = fresh_topic();
+    let bootstrap = format!("{host}:6881");
+    let settings = [
+        ("network.mode", "serverless"),
+        ("discovery.dht.bootstrap", bootstrap.as_str()),
+    ];
     let mut nodes = Vec::new();
     for _ in 0..3 {
-        nodes.push(node_in(&namespace, &args).await?);
+        let mut node = Kukuri::new(&namespace, &settings)?;
+        node.keep_full_cost();
+        node.up().await?;
+        node.join(&topic).await?;
+        nodes.push(node);
     }
-    let node = &mut nodes[2];
-    let pid = node.id().context("it runs")?;
-    let has_two = |peers: &Value| peers.as_array().is_some_and(|peers| peers.len() >= 2);
-    let peers = Request::Peers { topic };
-    node.ask_until(LIMIT, &peers, has_two).await?;
+    nodes[2].meets(&topic, 2, LIMIT).await?;
+    let pid = nodes[2].pid()?;
     sleep(SETTLE).await;
     let percent = cpu_percent(pid, period).await?;
     let resident = memory_mb(pid, "VmRSS")?;
@@ -69,7 +65,7 @@ async fn one(report: &mut Report, period: Duration) -> anyhow::Result<()> {
         format!("{resident:.1} MB resident (target: under {RESIDENT_MB_MAX} MB)"),
         resident < RESIDENT_MB_MAX,
     ));
-    for node in nodes {
+    for mut node in nodes {
         node.stop().await?;
     }
     Ok(())
